@@ -14,7 +14,8 @@ import java.util.stream.Stream;
 
 /**
  * The commands of the tutorial, read from the document. A block {@code sh} is run. A block {@code text} after it is its
- * output, in which a line {@code …} stands for any lines, and dates, times and the width of columns do not count.
+ * output, in which a line {@code …} stands for any lines, and {@code …} within a line for any text. Dates, times and the
+ * width of columns do not count.
  */
 public record Tutorial(String text) {
 
@@ -103,9 +104,13 @@ public record Tutorial(String text) {
         assertThat(seen).as(block.commands()).doesNotContain(FAILED);
         String pattern = plain(shown)
                 .lines()
-                .map(line -> line.equals("…") ? "(?s:.*\\n)?" : Pattern.quote(line) + "\\n")
+                .map(line -> line.equals("…") ? "(?s:.*\\n)?" : linePattern(line))
                 .collect(Collectors.joining());
         assertThat(plain(seen)).as(block.commands()).matches(pattern);
+    }
+
+    private static String linePattern(String line) {
+        return Stream.of(line.split("…", -1)).map(Pattern::quote).collect(Collectors.joining(".*", "", "\\n"));
     }
 
     private static String plain(String output) {

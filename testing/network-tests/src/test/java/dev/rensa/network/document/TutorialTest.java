@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** {@code QuorumDemoIT} and {@code ClusterTutorialIT} run the English tutorial. */
+/** {@code QuorumDemoIT} and {@code ClusterTutorialIT} run the English tutorial, and {@code ManualIT} the README. */
 class TutorialTest {
 
     @Test
@@ -25,6 +25,13 @@ class TutorialTest {
         assertThat(tutorial.sections("On this machine", "From Java", "On Kubernetes")
                         .blocks())
                 .isEqualTo(tutorial.blocks());
+    }
+
+    @Test
+    void shouldHaveTheSameCommandsAndOutputInBothReadmes() throws IOException {
+        assertThat(Tutorial.read("../README.ja.md").blocks())
+                .isNotEmpty()
+                .isEqualTo(Tutorial.read("../README.md").blocks());
     }
 
     private static List<String> indented(Tutorial tutorial) {

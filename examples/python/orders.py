@@ -1,0 +1,166 @@
+"""Takes orders that a customer's wallet pays to a shop's wallet. docs/build/payments.md explains the steps.
+
+    orders.py take NUMBER COINS    stores an order, pays it, and waits for the webhook
+    orders.py reconcile DAY        compares the shop's statement of a day in UTC with the stored orders
+
+Variables: WALLET (the service's URL), APP_KEY, WEBHOOK_PORT, WEBHOOK_SECRET, and the wallet ids CUSTOMER and SHOP.
+"""
+
+import base64
+import hmac
+import json
+import os
+import sqlite3
+import sys
+import time
+from collections import Counter
+from decimal import Decimal
+from http.client import HTTPException
+from http.server import BaseHTTPRequestHandler, HTTPServer
+from urllib.error import HTTPError
+from urllib.parse import urlencode
+from urllib.request import Request, urlopen
+
+MON_PER_COIN = 100_000_000
+ATTEMPTS = 8
+WAIT_SECONDS = 10
+WEBHOOK_WAIT_SECONDS = 180
+MAX_WEBHOOK_AGE_SECONDS = 300
+MAX_WEBHOOK_BYTES = 65_536
+
+database = sqlite3.connect("orders.db", isolation_level=None)
+database.execute("CREATE TABLE IF NOT EXISTS orders (memo TEXT PRIMARY KEY, payer TEXT, mon INTEGER, paid_on TEXT)")
+
+
+def call(path, body=None, idempotency_key=None):
+    """Calls the wallet service, and repeats the unchanged request while the outcome is unknown."""
+    headers = {"X-Rensa-Api-Key": os.environ["APP_KEY"], "Content-Type": "application/json"}
+    if idempotency_key:
+        headers.update({"Idempotency-Key": idempotency_key, "Prefer": f"wait={WAIT_SECONDS}"})
+    request = Request(os.environ["WALLET"] + path, json.dumps(body).encode() if body else None, headers)
+    for attempt in range(ATTEMPTS):
+        pause = min(2**attempt, 30)
+        try:
+            with urlopen(request, timeout=2 * WAIT_SECONDS) as response:
+                return json.load(response)
+        except HTTPError as error:
+            if error.code != 429 and error.code < 500:
+                sys.exit(f"The wallet refused the request: {error.read().decode()}")
+            failure, pause = error, int(error.headers.get("Retry-After", pause))
+        except (OSError, HTTPException) as error:
+            failure = error
+        print(f"{failure}; waiting for {pause} s", file=sys.stderr)
+        time.sleep(pause)
+    sys.exit("The outcome is unknown. Run the same command again.")
+
+
+def pay(payer, payment, idempotency_key):
+    """Returns when the payment is final."""
+    for _ in range(ATTEMPTS):
+        transfer = call(f"/wallets/{payer}/transfers", payment, idempotency_key)
+        if transfer["state"] == "final":
+            return
+        if transfer["state"] in ("failed", "replaced", "expired", "refused"):
+            sys.exit(f"The payment has ended unpaid ({transfer['state']}). A new attempt needs a new order number.")
+    sys.exit(f"The payment is still open ({transfer['state']}). Run the same command again.")
+
+
+def is_authentic(headers, body):
+    """Checks the signature and the age of a webhook request, as Standard Webhooks specifies."""
+    secret = base64.b64decode(os.environ["WEBHOOK_SECRET"].removeprefix("whsec_"))
+    signed = f"{headers['webhook-id']}.{headers['webhook-timestamp']}.".encode() + body
+    expected = b"v1," + base64.b64encode(hmac.digest(secret, signed, "sha256"))
+    return (
+        hmac.compare_digest(expected, headers.get("webhook-signature", "").encode())
+        and abs(time.time() - int(headers["webhook-timestamp"])) <= MAX_WEBHOOK_AGE_SECONDS
+    )
+
+
+def mark_paid(payment):
+    """Marks the order with this memo and amount as paid. A repeated event changes nothing."""
+    database.execute(
+        "UPDATE orders SET paid_on = date(? / 1000, 'unixepoch') WHERE memo = ? AND mon = ? AND paid_on IS NULL",
+        (payment["blockAtMillis"], payment["memo"], payment["amount"]),
+    )
+
+
+class Webhook(BaseHTTPRequestHandler):
+    timeout = WAIT_SECONDS
+
+    def do_POST(self):
+        length = int(self.headers.get("Content-Length", 0))
+        body = self.rfile.read(length) if 0 < length <= MAX_WEBHOOK_BYTES else b""
+        if not is_authentic(self.headers, body):
+            self.send_error(401, "Wrong signature or timestamp")
+            return
+        event = json.loads(body)
+        print("Webhook:", json.dumps(event, indent=2))
+        if event["type"] == "received.final" and event["data"]["walletId"] == os.environ["SHOP"]:
+            mark_paid(event["data"])
+        self.send_response(204)
+        self.end_headers()
+
+    def log_request(self, code="-", size="-"):
+        """Only errors are logged."""
+
+
+def take(number, coins):
+    memo, mon = f"order {number}", Decimal(coins) * MON_PER_COIN
+    if mon <= 0 or mon != int(mon):
+        sys.exit("The amount must be positive, with at most eight decimals.")
+    # The order is stored first, so that a run after a crash sends the same request from the same wallet.
+    order = (memo, os.environ["CUSTOMER"], int(mon))
+    database.execute("INSERT OR IGNORE INTO orders VALUES (?, ?, ?, NULL)", order)
+    if database.execute("SELECT memo, payer, mon FROM orders WHERE memo = ?", (memo,)).fetchone() != order:
+        sys.exit(f"Order {number} exists with another customer or amount.")
+
+    # A real application serves its webhook all the time.
+    with HTTPServer(("127.0.0.1", int(os.environ["WEBHOOK_PORT"])), Webhook) as server:
+        shop = call(f"/wallets/{os.environ['SHOP']}")["address"]
+        pay(os.environ["CUSTOMER"], {"recipient": shop, "amount": int(mon), "memo": memo}, f"order-{number}")
+        print("The transfer is final.")
+        await_webhook(server, memo)
+    print(f"Order {number} is paid.")
+
+
+def await_webhook(server, memo):
+    server.timeout = 1
+    deadline = time.monotonic() + WEBHOOK_WAIT_SECONDS
+    while database.execute("SELECT 1 FROM orders WHERE memo = ? AND paid_on IS NULL", (memo,)).fetchone():
+        if time.monotonic() > deadline:
+            sys.exit("No webhook has arrived. GET /webhooks shows the result of the last attempt.")
+        server.handle_request()
+
+
+def statement_pages(day):
+    query = {"from": day, "to": day}
+    while True:
+        page = call(f"/wallets/{os.environ['SHOP']}/statement?{urlencode(query)}")
+        yield page
+        if "next" not in page:
+            return
+        query["after"] = page["next"]
+
+
+def reconcile(day):
+    pages = list(statement_pages(day))
+    rows = [row for page in pages for row in page["rows"] if row["kind"] == "payment" and row["amount"] > 0]
+    received = Counter((row["memo"], row["amount"]) for row in rows)
+    ordered = Counter(database.execute("SELECT memo, mon FROM orders WHERE paid_on = ?", (day,)))
+    for verdict, entries in (
+        ("matches", received & ordered),
+        ("only on the ledger", received - ordered),
+        ("only in orders.db", ordered - received),
+    ):
+        for memo, mon in entries.elements():
+            print(f"{memo}, {Decimal(mon) / MON_PER_COIN:f} coins: {verdict}")
+    print("The day is settled." if pages[-1]["settled"] else "The day is not settled yet.")
+    sys.exit(0 if received == ordered else 1)
+
+
+if len(sys.argv) == 4 and sys.argv[1] == "take":
+    take(sys.argv[2], sys.argv[3])
+elif len(sys.argv) == 3 and sys.argv[1] == "reconcile":
+    reconcile(sys.argv[2])
+else:
+    sys.exit(__doc__)
