@@ -50,6 +50,19 @@ class ManagementTest {
     }
 
     @Test
+    void shouldLeadToItsApiReferenceByARelativePath() {
+        given().redirects()
+                .follow(false)
+                .get("/q/swagger-ui")
+                .then()
+                .statusCode(302)
+                .header("Location", "swagger-ui/");
+
+        assertThat(given().get("/q/swagger-ui/").asString()).contains("start.js");
+        assertThat(given().get("/q/openapi").asString()).contains("title: Rensa node");
+    }
+
+    @Test
     void shouldDescribeEveryCall() {
         Map<String, Map<String, Map<String, Object>>> paths = given().accept("application/json")
                 .get("/q/openapi")
