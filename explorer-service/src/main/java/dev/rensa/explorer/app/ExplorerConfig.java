@@ -9,9 +9,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.hibernate.validator.constraints.Range;
-import org.hibernate.validator.constraints.time.DurationMax;
-import org.hibernate.validator.constraints.time.DurationMin;
 
 /** Every setting of the explorer's own. */
 @ConfigMapping(prefix = "rensa.explorer")
@@ -70,7 +67,6 @@ public interface ExplorerConfig {
      * It must exceed any pause of a healthy process.
      */
     @WithDefault("10s")
-    @DurationMin(seconds = 2, message = "must be at least 2 s, so that it outlasts normal pauses of the process")
     Duration lease();
 
     /**
@@ -104,21 +100,17 @@ public interface ExplorerConfig {
      * nodes. 0 disables transaction events from nodes.
      */
     @WithDefault("20000")
-    @Range(max = 1_000_000)
     int passports();
 
     /** How long the index keeps blocks and their transactions, at least a day. By default it keeps all. */
-    Optional<@DurationMin(days = 1) Duration> window();
+    Optional<Duration> window();
 
     /** How long events, blocks of all branches and the histories of transactions are kept, 1 minute to 60 days. */
     @WithDefault("24h")
-    @DurationMin(minutes = 1)
-    @DurationMax(days = 60)
     Duration history();
 
     /** Maximum number of rows of each of these kinds, 1,000 to 10,000,000; a row takes about half a KiB. */
     @WithDefault("200000")
-    @Range(min = 1_000, max = 10_000_000)
     long historyEntries();
 
     /** How often DNS names are resolved. */

@@ -1,6 +1,7 @@
 package dev.rensa.explorer.store;
 
 import dev.rensa.protocol.crypto.Bytes32;
+import dev.rensa.service.database.AppliedMigrations;
 import dev.rensa.service.database.Database;
 import dev.rensa.service.database.Dialect;
 import dev.rensa.service.database.Schema;
@@ -36,9 +37,14 @@ public final class ExplorerDatabase extends Database {
         String incompatible = "Another version of the explorer made its database with a different schema. Everything"
                 + " except the history can be rebuilt from the nodes: " + remedy
                 + ", and start the explorer again; it rebuilds its index.";
-        Schema.requireNotNewer(flyway, incompatible);
-        Schema.migrate(flyway, FIRST_RELEASE, incompatible);
-        Schema.migrate(additions(flyway), NO_ADDITIONS, incompatible);
+        if (!AppliedMigrations.areCurrent(flyway)) {
+            Schema.requireNotNewer(flyway, incompatible);
+            Schema.migrate(flyway, FIRST_RELEASE, incompatible);
+        }
+        Flyway additions = additions(flyway);
+        if (!AppliedMigrations.areCurrent(additions)) {
+            Schema.migrate(additions, NO_ADDITIONS, incompatible);
+        }
     }
 
     /**

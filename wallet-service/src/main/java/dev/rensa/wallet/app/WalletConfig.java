@@ -1,19 +1,13 @@
 package dev.rensa.wallet.app;
 
-import dev.rensa.wallet.webhook.Retries;
 import io.smallrye.config.ConfigMapping;
 import io.smallrye.config.WithDefault;
-import jakarta.validation.constraints.Min;
-import jakarta.validation.constraints.Pattern;
-import jakarta.validation.constraints.Size;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.hibernate.validator.constraints.time.DurationMax;
-import org.hibernate.validator.constraints.time.DurationMin;
 
 /** All settings of the wallet. */
 @ConfigMapping(prefix = "rensa.wallet")
@@ -63,12 +57,7 @@ public interface WalletConfig {
     Optional<URI> explorerUrl();
 
     /** URL of this wallet as tablets and phones reach it. Cards' links and the till's address begin with it. */
-    Optional<
-                    @Pattern(
-                            regexp = "https?://[\\w.:\\[\\]-]+(/[\\w.~/-]*)?",
-                            message = "must be a URL such as https://wallet.example, without a query")
-                    String>
-            publicUrl();
+    Optional<String> publicUrl();
 
     /** Directory of the SQLite file and, without another secret, of the generated master secret. */
     @WithDefault("data")
@@ -82,19 +71,16 @@ public interface WalletConfig {
 
     /** Confirmations after which a transfer or a received payment is final, on a network that mines. */
     @WithDefault("6")
-    @Min(1)
     int confirmations();
 
     /**
      * Default deadline of a transfer of coins, in blocks from now. Without it, a network that mines has 1,000. On a
      * quorum network it replaces {@code rensa.wallet.valid-for} for coins.
      */
-    Optional<@Min(1) Integer> validBlocks();
+    Optional<Integer> validBlocks();
 
     /** Default deadline of a request on a quorum network, from 1 s to 365 days. */
     @WithDefault("1h")
-    @DurationMin(seconds = 1)
-    @DurationMax(days = 365)
     Duration validFor();
 
     /** Prefix of addresses until a node has reported the network's. */
@@ -118,7 +104,6 @@ public interface WalletConfig {
      * must exceed any pause of a healthy process.
      */
     @WithDefault("10s")
-    @DurationMin(seconds = 2, message = "must be at least 2 s, so that it outlasts normal pauses of the process")
     Duration lease();
 
     /** Longest wait for a connection to a node. */
@@ -165,14 +150,11 @@ public interface WalletConfig {
 
         /** Longest wait for a receiver's answer, 1 s to 1 min. */
         @WithDefault("10s")
-        @DurationMin(seconds = 1)
-        @DurationMax(minutes = 1)
         Duration timeout();
 
         /** Delays after each failed attempt, at most 30. The delivery fails permanently after the last one. */
         @WithDefault("5s,1m,5m,30m,2h,5h,10h,14h,20h,24h")
-        @Size(max = Retries.MAX_WAITS, message = "must have at most {max} durations")
-        List<@DurationMin(message = "must not be negative") Duration> retries();
+        List<Duration> retries();
     }
 
     /**
@@ -180,7 +162,7 @@ public interface WalletConfig {
      * is true for a new database, and false for one that release 0.4 has used. That release cannot use the database
      * after the first shared transaction.
      */
-    Optional<@Pattern(regexp = "(?i)true|false", message = "must be true or false") String> sharedEarnings();
+    Optional<String> sharedEarnings();
 
     Packing packing();
 
@@ -193,19 +175,17 @@ public interface WalletConfig {
          *
          * <p>It is text, because a boolean setting reads every unknown word as false.
          */
-        Optional<@Pattern(regexp = "(?i)true|false", message = "must be true or false") String> enabled();
+        Optional<String> enabled();
 
         /**
          * How long a payment must be final before it is packed. In a quiet wallet it can take twice as long. The wallet
          * waits at least three times {@code rensa.wallet.lease}.
          */
         @WithDefault("1h")
-        @DurationMin(seconds = 1)
         Duration after();
 
         /** How long packing may pause while requests queue. After that it catches up beside them. */
         @WithDefault("1h")
-        @DurationMin(seconds = 0)
         Duration maxDelay();
     }
 
@@ -223,17 +203,14 @@ public interface WalletConfig {
 
         /** Maximum number of mon of one request: 10,000 coins. */
         @WithDefault("1000000000000")
-        @Min(1)
         long maxAmount();
 
         /** Maximum number of mon for one recipient within a day: 100,000 coins. */
         @WithDefault("10000000000000")
-        @Min(1)
         long recipientPerDay();
 
         /** Maximum number of requests of one client within an hour. */
         @WithDefault("1000")
-        @Min(1)
         long clientPerHour();
     }
 
@@ -263,7 +240,6 @@ public interface WalletConfig {
          * Maximum requests per second for one key, one token's address or this machine. The burst size is twice that.
          */
         @WithDefault("5000")
-        @Min(1)
         double requestsPerSecond();
 
         /**
@@ -272,7 +248,6 @@ public interface WalletConfig {
          * high.
          */
         @WithDefault("50")
-        @Min(1)
         double unknownPerSecond();
 
         /** Time after which a key that another replica made or revoked is known here, at least 1 s. */

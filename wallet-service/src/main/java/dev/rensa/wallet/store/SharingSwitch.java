@@ -20,6 +20,8 @@ public final class SharingSwitch {
     /** Flyway takes the mark for a missing migration that came before all others. */
     public static final String MARK_PATTERN = "versioned:missing";
 
+    public static final String MARK_SCRIPT = "V0.1__shared_earnings.sql";
+
     /** As an SQL literal. */
     public static final String MARK_VERSION = "'0.1'";
 
@@ -64,7 +66,7 @@ public final class SharingSwitch {
         sql.update("INSERT INTO flyway_schema_history (installed_rank, version, description, type, script, checksum,"
                 + " installed_by, execution_time, success) SELECT MAX(installed_rank) + 1, " + MARK_VERSION + ", "
                 + MARK
-                + ", 'SQL', 'V0.1__shared_earnings.sql', 0, 'wallet', 0, TRUE FROM flyway_schema_history");
+                + ", 'SQL', '" + MARK_SCRIPT + "', 0, 'wallet', 0, TRUE FROM flyway_schema_history");
         return true;
     }
 }

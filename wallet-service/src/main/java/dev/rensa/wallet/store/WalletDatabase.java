@@ -1,5 +1,6 @@
 package dev.rensa.wallet.store;
 
+import dev.rensa.service.database.AppliedMigrations;
 import dev.rensa.service.database.Database;
 import dev.rensa.service.database.DatabaseException;
 import dev.rensa.service.database.Dialect;
@@ -62,6 +63,9 @@ public final class WalletDatabase extends Database {
      * @param fresh the setting and value that select an empty database
      */
     public static void migrate(Flyway flyway, String fresh) {
+        if (isCurrent(flyway)) {
+            return;
+        }
         choosePageSize(flyway.getConfiguration().getDataSource());
         try {
             migrate(flyway, fresh, List.of(PackingSwitch.MARK_PATTERN));
@@ -73,6 +77,10 @@ public final class WalletDatabase extends Database {
             }
             migrate(flyway, fresh, List.of(PackingSwitch.MARK_PATTERN, SharingSwitch.MARK_PATTERN));
         }
+    }
+
+    static boolean isCurrent(Flyway flyway) {
+        return AppliedMigrations.areCurrent(flyway, PackingSwitch.MARK_SCRIPT, SharingSwitch.MARK_SCRIPT);
     }
 
     private static void migrate(Flyway flyway, String fresh, List<String> marks) {

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.smallrye.config.ConfigValidationException;
 import io.smallrye.config.PropertiesConfigSource;
 import io.smallrye.config.SmallRyeConfigBuilder;
-import io.smallrye.config.validator.BeanValidationConfigValidatorImpl;
 import java.util.Map;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -15,17 +14,19 @@ class WalletConfigTest {
     @CsvSource(delimiter = '|', textBlock = """
         confirmations              | 0      | is 0 and must be at least 1
         valid-blocks               | 0      | must be at least 1
-        lease                      | 1s     | must be at least 2 s
+        lease                      | 1s     | must be at least 2s
         packing.enabled            | ture   | must be true or false
         access.requests-per-second | 0.5    | is 0.5 and must be at least 1
-        webhooks.timeout           | 61s    | 1 minute
+        webhooks.timeout           | 61s    | must be in the range 1s to 60s
+        valid-for                  | 366d   | must be in the range 1s to 365d
+        public-url                 | a?b    | must be a URL
         webhooks.retries           | 5s,-1s | must not be negative
         """)
     void shouldNameASettingThatIsOutOfRange(String key, String value, String expectation) {
         SmallRyeConfigBuilder config = new SmallRyeConfigBuilder()
                 .withMapping(WalletConfig.class)
                 .addDiscoveredConverters()
-                .withValidator(new BeanValidationConfigValidatorImpl())
+                .addDiscoveredCustomizers()
                 .withDefaultValue("rensa.wallet.data-dir", "data")
                 .withSources(new PropertiesConfigSource(Map.of("rensa.wallet." + key, value), "test", 100));
 

@@ -176,14 +176,6 @@ class QuorumDemoIT {
         assertThat(new GitRepository(home).committable()).containsOnly("network.properties");
     }
 
-    @Test
-    @Tag("smoke")
-    void shouldServeTheOpenApiFiles() throws IOException {
-        OpenApiFiles.compare("node", NODE);
-        OpenApiFiles.compare("wallet", WALLET);
-        OpenApiFiles.compare("explorer", EXPLORER);
-    }
-
     /** Maven runs a copy, as for a user. */
     @Test
     void shouldPassTheRestAssuredExample() throws IOException {

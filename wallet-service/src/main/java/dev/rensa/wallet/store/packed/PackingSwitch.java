@@ -18,6 +18,8 @@ public final class PackingSwitch {
     /** Flyway takes the mark for a repeatable migration that is missing. */
     public static final String MARK_PATTERN = "repeatable:missing";
 
+    public static final String MARK_SCRIPT = "R__packed_history.sql";
+
     private static final String MARK = "packed history";
 
     /** Finds the events of a received payment. */
@@ -72,7 +74,7 @@ public final class PackingSwitch {
         sql.update(
                 "INSERT INTO flyway_schema_history (installed_rank, description, type, script, checksum, installed_by,"
                         + " execution_time, success) SELECT MAX(installed_rank) + 1, '" + MARK
-                        + "', 'SQL', 'R__packed_history.sql', 0, 'wallet', 0, TRUE FROM flyway_schema_history");
+                        + "', 'SQL', '" + MARK_SCRIPT + "', 0, 'wallet', 0, TRUE FROM flyway_schema_history");
         return true;
     }
 
