@@ -6,7 +6,7 @@ ARCHIVE_SOURCE_COMMANDS='install images native kind minikube publish test fuzz b
 # The examples are named by file, because they generate others.
 ARCHIVE_CONTENT=(rensa scripts LICENSE README.md README.ja.md CHANGELOG.md SECURITY.md docs
     compose.yaml helm/rensa k8s/{base,overlays/{kind,minikube},local-values.yaml,maintenance.yaml}
-    examples/{README.md,{cafe,rest-assured}/{pom.xml,src},python/{pay.py,python-client.yaml,verify_receipt.py}}
+    examples/{README.md,{cafe,rest-assured}/{pom.xml,src},python/{orders.py,pay.py,python-client.yaml,verify_receipt.py}}
     examples/postgresql/{patroni.yml,cloudnative-pg.yaml}
     examples/typescript/{package.json,package-lock.json,pay.ts,tsconfig.json})
 # A service that was started in its folder has left its data there.

@@ -32,7 +32,7 @@ class ArchiveTest {
                 mkdir -p k8s/{base,overlays/{kind,minikube}} examples/{postgresql,python,typescript}
                 touch compose.yaml k8s/{local-values,maintenance}.yaml examples/README.md
                 touch examples/postgresql/{patroni.yml,cloudnative-pg.yaml}
-                touch examples/python/{pay.py,python-client.yaml,verify_receipt.py}
+                touch examples/python/{orders.py,pay.py,python-client.yaml,verify_receipt.py}
                 touch examples/typescript/{package.json,package-lock.json,pay.ts,tsconfig.json}
                 touch cli/target/rensa-cli/{rensa,classes.jsa,lib/rensa-cli.jar}
                 for app in {node,wallet,explorer}-service/target/quarkus-app; do
