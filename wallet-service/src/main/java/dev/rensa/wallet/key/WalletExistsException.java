@@ -14,6 +14,6 @@ public final class WalletExistsException extends RuntimeException {
     }
 
     WalletExistsException(WalletId holder) {
-        super("wallet " + holder + " holds this mnemonic or account already: use that one");
+        super("wallet " + holder + " holds these recovery words or this account already: use that one");
     }
 }

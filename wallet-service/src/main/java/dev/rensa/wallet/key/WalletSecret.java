@@ -25,7 +25,7 @@ public final class WalletSecret implements AutoCloseable {
     public WalletSecret(Mnemonic mnemonic, char[] passphrase) {
         if (passphrase.length > MAX_PASSPHRASE_LENGTH) {
             throw new InvalidMnemonicException(
-                    "a mnemonic's passphrase has at most " + MAX_PASSPHRASE_LENGTH + " characters");
+                    "the passphrase of recovery words has at most " + MAX_PASSPHRASE_LENGTH + " characters");
         }
         this.mnemonic = mnemonic;
         this.passphrase = passphrase.clone();

@@ -13,6 +13,7 @@ import dev.rensa.wallet.store.WalletDatabase;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.Instant;
@@ -59,6 +60,11 @@ class BackupSeriesTest implements BackupSeries.Register {
         assertThat(second).exists();
         assertThat(foreign).exists();
         assertThat(folder.newest()).contains(third);
+    }
+
+    @Test
+    void shouldLetOnlyTheOwnerReadABackup() throws IOException {
+        assertThat(Files.getPosixFilePermissions(first)).isEqualTo(PosixFilePermissions.fromString("rw-------"));
     }
 
     @Test

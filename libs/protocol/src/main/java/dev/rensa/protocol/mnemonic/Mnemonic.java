@@ -77,12 +77,12 @@ public final class Mnemonic implements AutoCloseable {
      */
     public static Mnemonic parse(String text) {
         if (text.length() > MAX_TEXT_LENGTH) {
-            throw new InvalidMnemonicException("a mnemonic has at most " + MAX_TEXT_LENGTH + " characters");
+            throw new InvalidMnemonicException("recovery words have at most " + MAX_TEXT_LENGTH + " characters");
         }
         String[] words = words(Normalizer.normalize(text, Normalizer.Form.NFKD).toLowerCase(Locale.ROOT));
         if (!WORD_COUNTS.contains(words.length)) {
             throw new InvalidMnemonicException(
-                    "a mnemonic has 12, 15, 18, 21 or 24 words, this one has " + words.length);
+                    "a set of recovery words has 12, 15, 18, 21 or 24 words, this one has " + words.length);
         }
         byte[] bits = pack(words);
         try {
@@ -103,13 +103,13 @@ public final class Mnemonic implements AutoCloseable {
         }
         if (!NUMBERED.matcher(text).matches()) {
             throw new InvalidMnemonicException(
-                    "each word of a numbered mnemonic must follow its number: 1. unveil 2. …");
+                    "each of the numbered recovery words must follow its number: 1. unveil 2. …");
         }
         String[] sorted = new String[words.length];
         for (int i = 0; i < words.length; i++) {
             int place = numbers.get(i) - 1;
             if (place < 0 || place >= words.length || sorted[place] != null) {
-                throw new InvalidMnemonicException("the numbers of this mnemonic's words are not 1 to " + words.length);
+                throw new InvalidMnemonicException("the numbers of these recovery words are not 1 to " + words.length);
             }
             sorted[place] = words[i];
         }
@@ -124,7 +124,7 @@ public final class Mnemonic implements AutoCloseable {
         if ((bits[entropyBytes] & 0xff) >>> shift != checksum(entropy) >>> shift) {
             Arrays.fill(entropy, (byte) 0);
             throw new InvalidMnemonicException(
-                    "the checksum of this mnemonic does not match: a word is wrong or two are swapped");
+                    "the checksum of these recovery words does not match: a word is wrong or two are swapped");
         }
         return new Mnemonic(entropy);
     }
