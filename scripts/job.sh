@@ -9,13 +9,15 @@ job_command() {
         || fail "The cluster's Jobs could not be read. The reason is above."
     if [ -n "$created" ]; then
         [ "$check" = no ] || fail "The Job $job of $created still exists. $(job_deletion)"
-        say "The Job $job exists since $created, so this command starts no new one."
-    else
-        manifest=$(job_manifest) && [ -n "$manifest" ] \
-            || fail "The release has no Job $task. Check --name and --namespace, and the values in docs/operate/backup.md."
-        [ "$check" = no ] || return 0
-        printf '%s\n' "$manifest" | "${kubectl[@]}" create --filename - || fail "The Job could not be created. The reason is above."
+        say "The Job $job exists already. It was created at $created."
+        job_finish
+        # An earlier backup lacks the newest data, and the next step may delete that data.
+        [[ $task == *backup ]] || return 0
     fi
+    manifest=$(job_manifest) && [ -n "$manifest" ] \
+        || fail "The release has no Job $task. Check --name and --namespace, and the values in docs/operate/backup.md."
+    [ "$check" = no ] || return 0
+    printf '%s\n' "$manifest" | "${kubectl[@]}" create --filename - || fail "The Job could not be created. The reason is above."
     job_finish
 }
 
