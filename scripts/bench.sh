@@ -52,7 +52,7 @@ Options, with the parts that they apply to:
   --ages N,N            r: lengths of chains (default 10000,10000000)
   --payments N          s: payments in the wallet (default 10000000, which need 25 GB)
   --databases NAMES     k, t: databases of the wallet (default sqlite,postgresql)
-  --rows NAMES          t: what is measured (default main,spend,latency,blocks); also redemption, replicas, distance, long
+  --rows NAMES          t: what is measured (default main,spend,latency,blocks); also redemption, replicas, distance, transfers, long
   --sales N             t: sales of the row long (default 200000)
   --warm-ups N          t: most rounds that wait for quiet JIT compilers (default 60)
   --against FOLDER      t, u: a packaged checkout, or none (default: the last release, built once; none with --quick)

@@ -57,10 +57,11 @@ class BenchIT {
                         "| spend and earn, 256 tills, SQLite |",
                         "per block of one sale, SQLite |",
                         " of the baseline |");
-        assertThat(bench("sales --databases postgresql --rows main,redemption,replicas,distance"))
+        assertThat(bench("sales --databases postgresql --rows main,redemption,replicas,distance,transfers"))
                 .contains(
                         "| spend and earn, 256 tills, PostgreSQL |",
                         "two replicas against one |",
+                        "| coin transfer, 256 tills, PostgreSQL |",
                         "with a synchronous standby |");
     }
 

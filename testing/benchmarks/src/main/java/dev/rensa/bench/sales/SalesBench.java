@@ -55,6 +55,9 @@ public final class SalesBench {
             if (bench.has(Row.DISTANCE)) {
                 bench.atADistance();
             }
+            if (bench.has(Row.TRANSFERS)) {
+                bench.transfers();
+            }
             if (bench.has(Row.LONG)) {
                 bench.longRun();
             }
@@ -218,6 +221,25 @@ public final class SalesBench {
                     what -> shown(what, network, network.sell(SaleKind.SPEND_AND_EARN, FULL_LOAD, plan.round())));
             plan.recordings().ifPresent(_ -> stopRecording(network));
             report.progress(network.checkLedger());
+        }
+    }
+
+    /** The rate is sustained if the number of payments that wait for packing does not grow. */
+    private void transfers() {
+        try (Turns turns = new Turns()) {
+            turns.add(() -> start(Version.current(plan.checkout()), Variant.TRANSFERS, "transfers"));
+            plan.release()
+                    .ifPresent(release ->
+                            turns.add(() -> start(Version.release(release), Variant.TRANSFERS, "release-transfers")));
+            firstLoad(turns, SaleKind.TRANSFER);
+            awaitQuietCompilers(turns, SaleKind.TRANSFER);
+            add("not packed before the transfers row", "payments", turns.each(network -> (double) network.unpacked()));
+            List<Rounds<SalesRound>> rounds = measure(turns, Row.TRANSFERS, SaleKind.TRANSFER, FULL_LOAD, plan.round());
+            atFullLoad("coin transfer", rounds);
+            addMedian("coin transfer, p50", "ms", rounds, SalesRound::p50Millis);
+            backlog(turns, "transfers");
+            memory(turns);
+            turns.each(ShopNetwork::checkLedger);
         }
     }
 

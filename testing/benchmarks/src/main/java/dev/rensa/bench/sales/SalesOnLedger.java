@@ -4,6 +4,8 @@ import dev.rensa.network.cluster.NodeProbe;
 import dev.rensa.protocol.address.Address;
 import dev.rensa.protocol.transaction.AssetOperation;
 import dev.rensa.protocol.transaction.AssetTransaction;
+import dev.rensa.protocol.transaction.CoinTransaction;
+import dev.rensa.protocol.transaction.Transaction;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,7 +31,14 @@ final class SalesOnLedger {
         String prefix = node.genesis().addressPrefix();
         long lots = 0;
         for (long height = node.status().height(); height >= firstHeight; height--) {
-            for (AssetOperation operation : operations(node, height)) {
+            List<Transaction> transactions =
+                    node.rawBlock(Long.toString(height)).transactions();
+            for (Transaction transaction : transactions) {
+                if (transaction instanceof CoinTransaction transfer) {
+                    missing.merge("order " + transfer.memo(), -transfer.amount().mon(), Long::sum);
+                }
+            }
+            for (AssetOperation operation : operations(transactions)) {
                 switch (operation) {
                     case AssetOperation.Redeem redeem -> {
                         missing.merge("order " + redeem.memo(), -redeem.amount(), Long::sum);
@@ -56,8 +65,8 @@ final class SalesOnLedger {
                         sales.stream().mapToLong(sale -> sale.earned).sum());
     }
 
-    private static List<AssetOperation> operations(NodeProbe node, long height) {
-        return node.rawBlock(Long.toString(height)).transactions().stream()
+    private static List<AssetOperation> operations(List<Transaction> transactions) {
+        return transactions.stream()
                 .filter(AssetTransaction.class::isInstance)
                 .flatMap(transaction -> ((AssetTransaction) transaction).operations().stream())
                 .toList();

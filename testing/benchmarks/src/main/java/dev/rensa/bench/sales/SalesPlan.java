@@ -4,6 +4,7 @@ import dev.rensa.cli.local.ServiceKind;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 
@@ -47,12 +48,14 @@ public record SalesPlan(
         BLOCKS,
         REPLICAS,
         DISTANCE,
+        TRANSFERS,
         LONG
     }
 
     /** Whether the release is needed, and is not packaged. */
     public boolean lacksRelease() {
-        return compares() && release.filter(folder -> !isPackaged(folder)).isPresent();
+        return (compares() || rows.contains(Row.TRANSFERS))
+                && release.filter(folder -> !isPackaged(folder)).isPresent();
     }
 
     /** Whether a checkout has the jars of node and wallet. */
@@ -60,8 +63,9 @@ public record SalesPlan(
         return Files.exists(ServiceKind.NODE.jar(checkout)) && Files.exists(ServiceKind.WALLET.jar(checkout));
     }
 
+    /** Whether a row needs the usual networks of both versions. */
     boolean compares() {
-        return rows.stream().anyMatch(row -> row != Row.REPLICAS && row != Row.DISTANCE && row != Row.LONG);
+        return rows.stream().anyMatch(EnumSet.range(Row.MAIN, Row.BLOCKS)::contains);
     }
 
     Duration round() {

@@ -62,7 +62,9 @@ final class ShopNetwork implements AutoCloseable {
         /** The wallet reaches PostgreSQL over a relay, and the server has a standby. */
         DISTANT,
         /** Packing never yields to sales. */
-        ALWAYS_PACKING
+        ALWAYS_PACKING,
+        /** Packing never yields, and the customers have coins. */
+        TRANSFERS
     }
 
     /** Starts everything, and creates shops and customers. */
@@ -74,7 +76,7 @@ final class ShopNetwork implements AutoCloseable {
         distant =
                 postgres.filter(_ -> variant == Variant.DISTANT).map(server -> new DistantPostgres(server, directory));
         distant.ifPresent(server -> settings.putAll(server.settings("wallet")));
-        if (variant == Variant.ALWAYS_PACKING) {
+        if (variant == Variant.ALWAYS_PACKING || variant == Variant.TRANSFERS) {
             settings.put("rensa.wallet.packing.max-delay", "0s");
         }
         tables = postgres.map(BenchPostgres::tables)
@@ -83,6 +85,9 @@ final class ShopNetwork implements AutoCloseable {
         try {
             wallets.add(network.startWithWallet(version.program(), settings));
             shops = new Shops(wallet(), network.fundedWallet("issuer"), customers);
+            if (variant == Variant.TRANSFERS) {
+                shops.giveCoins(network.fundedWallet("bank"));
+            }
             firstHeight = leadingNode().status().height() + 1;
         } catch (RuntimeException | AssertionError e) {
             close();

@@ -3,6 +3,7 @@ package dev.rensa.bench.sales;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.rensa.client.RensaWallet;
+import dev.rensa.client.amount.Coins;
 import dev.rensa.client.amount.Quantity;
 import dev.rensa.client.request.DefaultValidity;
 import dev.rensa.client.request.NewAsset;
@@ -54,9 +55,23 @@ final class Shops {
         }
     }
 
+    /** Gives each customer coins for a hundred thousand transfers. */
+    void giveCoins(RensaWallet payer) {
+        payer.payout(customers.stream()
+                        .map(customer -> PayoutEntry.of(Coins.ofMon(100_000), customer.address()))
+                        .toList())
+                .sendAndWait();
+    }
+
     Post sale(SaleKind kind, int number) {
         Party shop = of(shops, number);
         Party customer = of(customers, number);
+        if (kind == SaleKind.TRANSFER) {
+            return new Post(
+                    ADMIN,
+                    "/wallets/" + customer.id() + "/transfers",
+                    "{'amount':" + kind.spent + ",'memo':'" + number + "','recipient':'" + shop.address() + "'}");
+        }
         if (kind == SaleKind.REDEMPTION) {
             return new Post(
                     ADMIN,

@@ -11,7 +11,6 @@ import java.net.Socket;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Set;
-import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.LockSupport;
 
@@ -54,7 +53,7 @@ final class TillConnection implements AutoCloseable {
         String body = post.body().replace('\'', '"');
         String request =
                 method + " " + post.path() + " HTTP/1.1\r\nHost: " + host + "\r\nX-Rensa-Api-Key: " + post.key()
-                        + "\r\nIdempotency-Key: " + UUID.randomUUID()
+                        + "\r\nIdempotency-Key: " + post.idempotencyKey()
                         + "\r\nPrefer: wait=50\r\nContent-Type: application/json\r\nContent-Length: "
                         + body.getBytes(UTF_8).length + "\r\n\r\n" + body;
         try {

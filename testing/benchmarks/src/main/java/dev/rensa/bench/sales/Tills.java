@@ -13,6 +13,7 @@ import java.util.stream.LongStream;
 /** Tills that each wait until a sale's spending and earning are final, and then make the next sale. */
 final class Tills {
 
+    private static final String FINAL = "\"state\":\"final\"";
     private static final int REPETITIONS = 20;
     private static final Duration PAUSE = Duration.ofMillis(250);
 
@@ -52,8 +53,7 @@ final class Tills {
             do {
                 long start = System.nanoTime();
                 String answer = ended(connections.get(turn++ % connections.size()), shops.sale(kind, next(kind)));
-                if (!answer.contains("\"state\":\"final\"")
-                        || (kind.earned > 0 && !answer.contains("\"earnState\":\"final\""))) {
+                if (!answer.contains(FINAL) || (kind.earned > 0 && !answer.contains("\"earnState\":\"final\""))) {
                     throw new IllegalStateException("a sale did not become final: " + answer);
                 }
                 nanos.add(System.nanoTime() - start);
@@ -67,7 +67,7 @@ final class Tills {
     /** A wallet that was suspended sees a standstill for a moment, and then answers without waiting. */
     private static String ended(TillConnection connection, Post sale) {
         String answer = connection.send(sale);
-        for (int i = 0; i < REPETITIONS && answer.contains(":\"pending\""); i++) {
+        for (int i = 0; i < REPETITIONS && (answer.contains(":\"pending\"") || !answer.contains(FINAL)); i++) {
             LockSupport.parkNanos(PAUSE.toNanos());
             answer = connection.send(sale);
         }
