@@ -2,11 +2,16 @@
 const server = new URL('../..', location.href).href.replace(/\/$/, '');
 const description = `${server}/q/openapi?format=json`;
 
+// The calls of a first payment come first.
+const FIRST_TAGS = ['wallets', 'faucet', 'transfers'];
+const rank = (tag) => (FIRST_TAGS.includes(tag) ? FIRST_TAGS.indexOf(tag) : FIRST_TAGS.length);
+
 window.SwaggerUIBundle({
   dom_id: '#swagger-ui',
   url: description,
   deepLinking: true,
   filter: true,
+  tagsSorter: (one, other) => rank(one) - rank(other) || one.localeCompare(other),
   tryItOutEnabled: true,
   defaultModelsExpandDepth: 0,
   validatorUrl: null,
