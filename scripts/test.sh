@@ -69,7 +69,7 @@ test_exclusions() (
     printf '%s' '-Dsurefire.excludes=**/*$*'
     grep -rlx --include '*.java' @QuarkusTest {.,libs,testing}/*/src/test/java | while read -r file; do
         case $1 in
-            quick) grep -qE '^@Tag\("(postgres|browser|system|slow|long)"\)' "$file" ;;
+            quick) grep -qE '^@Tag\("(postgres|browser|system|slow|long)"\)|extends (PageTestBase|BrowserStories)' "$file" ;;
             rest | long) test_has_no_tag "$file" ;;
             ci) test_has_no_tag "$file" || grep -q '^@Tag("long")' "$file" ;;
             with-ci) grep -q '^@Tag("long")' "$file" ;;

@@ -123,8 +123,7 @@ public final class NodeProgram {
         Path temporary = folders.createIn(workplace);
         Path result = temporary.resolve("result.json");
         Path output = temporary.resolve("output");
-        List<String> command =
-                new ArrayList<>(command(temporary, folders, arguments.getFirst().equals("verify")));
+        List<String> command = new ArrayList<>(command(temporary, folders, arguments));
         command.addAll(arguments);
         boolean isRead = isQuiet || terminal.wantsJson();
         // A scheduled backup must also work until the node of an earlier release, which lacks this option, is
@@ -150,7 +149,8 @@ public final class NodeProgram {
     }
 
     /** The check of a backup builds a whole store, which must not fill the disk of running nodes. */
-    private List<String> command(Path temporary, CommandFolders folders, boolean needsStore) throws IOException {
+    private List<String> command(Path temporary, CommandFolders folders, List<String> arguments) throws IOException {
+        boolean needsStore = arguments.getFirst().equals("verify");
         LaunchSettings all = node != null
                 ? LaunchSettings.onData(node, home, temporary)
                 : new LaunchSettings("the command", new UserSettings(home.environment(), Path.of("")))
@@ -163,6 +163,9 @@ public final class NodeProgram {
         // A command reports a full heap itself, with its usual status.
         ServiceCommand command = new ServiceCommand(ServiceKind.NODE, all.toMap(), home.environment())
                 .with(List.of("-XX:-ExitOnOutOfMemoryError"));
+        if (arguments.contains("--for-tests")) {
+            command.withQuickStart();
+        }
         return (node == null ? command.withoutHeapLimit() : command).ofJar(home.root());
     }
 
