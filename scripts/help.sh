@@ -95,7 +95,8 @@ help_job() {
 Usage: ./rensa job JOB [options]
 
 Creates one of the chart's Jobs with kubectl, waits for it, and shows its log. It deletes a Job that has succeeded.
-If the Job exists already, the command waits for that one. A backup then runs once more.
+If the Job exists already, the command waits for that one. A backup or a verification then runs once more.
+wallet-restore then fails, because the database may have been replaced since.
 docs/operate/restore.md has the steps around a restore.
 
   backup, wallet-backup       back up the ledger or the wallet now

@@ -11,8 +11,13 @@ job_command() {
         [ "$check" = no ] || fail "The Job $job of $created still exists. $(job_deletion)"
         say "The Job $job exists already. It was created at $created."
         job_finish
-        # An earlier backup lacks the newest data, and the next step may delete that data.
-        [[ $task == *backup ]] || return 0
+        # An earlier result counts only if it cannot be outdated. Kubernetes keeps a node's volume until its Job is deleted.
+        case $task in
+            restore* | import-*) return 0 ;;
+            wallet-restore)
+                fail "That Job is from $created, so this command has restored nothing. Go on if the wallet still has that Job's database. Otherwise repeat the command."
+                ;;
+        esac
     fi
     manifest=$(job_manifest) && [ -n "$manifest" ] \
         || fail "The release has no Job $task. Check --name and --namespace, and the values in docs/operate/backup.md."

@@ -34,6 +34,8 @@ class JobCommandTest {
         job_command restore-agreed -n bank      | 0 | DELETED -n bank delete job     | rensa-restore-agreed
         since=today job_command import-4        | 0 | rensa-import-4 has succeeded   | CREATED
         since=today job_command backup          | 0 | CREATED                        | failed
+        since=today job_command verify          | 0 | CREATED                        | failed
+        since=today job_command wallet-restore  | 1 | has restored nothing           | CREATED
         end=Failed job_command verify           | 1 | kubectl delete job             | DELETED
         logs=false job_command restore          | 1 | log could not be read          | DELETED
         job_command restore --check; echo ready | 0 | ready                          | CREATED
