@@ -110,7 +110,6 @@ public final class BackupSeries {
 
     private static void write(Path file, Backups backups, String passphrase) throws IOException {
         try (AtomicFile next = new AtomicFile(file, UNFINISHED)) {
-            next.makeSecret();
             try (OutputStream out = next.open()) {
                 backups.write(out, passphrase);
             }

@@ -13,7 +13,6 @@ import dev.rensa.wallet.store.WalletDatabase;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.Instant;
@@ -62,9 +61,12 @@ class BackupSeriesTest implements BackupSeries.Register {
         assertThat(folder.newest()).contains(third);
     }
 
+    /** Another user may copy the encrypted files elsewhere, such as a pod that shares only the volume's group. */
     @Test
-    void shouldLetOnlyTheOwnerReadABackup() throws IOException {
-        assertThat(Files.getPosixFilePermissions(first)).isEqualTo(PosixFilePermissions.fromString("rw-------"));
+    void shouldLetTheUmaskDecideWhoReadsABackup() throws IOException {
+        Path ordinary = Files.createFile(directory.resolve("ordinary"));
+
+        assertThat(Files.getPosixFilePermissions(first)).isEqualTo(Files.getPosixFilePermissions(ordinary));
     }
 
     @Test
