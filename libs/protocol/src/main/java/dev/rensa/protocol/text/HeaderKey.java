@@ -1,5 +1,7 @@
 package dev.rensa.protocol.text;
 
+import java.nio.charset.CharacterCodingException;
+
 /** Reads a key that travels in an HTTP header, which cannot carry a line end or white space at its ends. */
 public final class HeaderKey {
 
@@ -10,7 +12,8 @@ public final class HeaderKey {
         return DocumentText.withoutMark(text).strip();
     }
 
-    public static String ofFile(byte[] content) {
-        return of(DocumentText.decode(content));
+    /** Refuses bytes that are no text, because no client could send such a key. */
+    public static String ofFile(byte[] content) throws CharacterCodingException {
+        return of(DocumentText.decodeExactly(content));
     }
 }

@@ -27,9 +27,15 @@ class DocumentTextTest {
                 .isInstanceOf(CharacterCodingException.class);
     }
 
+    @Test
+    void shouldRefuseAKeyFileOfRandomBytes() {
+        assertThatThrownBy(() -> HeaderKey.ofFile(new byte[] {'k', (byte) 0x80}))
+                .isInstanceOf(CharacterCodingException.class);
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"key\n", " key ", "\uFEFFkey\r\n"})
-    void shouldReadAKeyAlikeFromAVariableAndFromAFile(String saved) {
+    void shouldReadAKeyAlikeFromAVariableAndFromAFile(String saved) throws CharacterCodingException {
         assertThat(HeaderKey.of(saved)).isEqualTo("key");
         assertThat(HeaderKey.ofFile(saved.getBytes(StandardCharsets.UTF_8))).isEqualTo("key");
     }
