@@ -79,7 +79,21 @@ cli_build_services() {
     if cli_is_current || { cli_has_unknown_option "$@" && cli_build; }; then
         (cli_start up "$@" --check >/dev/null) || exit
     fi
+    cli_note_first_start "$@"
     build_if_needed
+}
+
+# After an interrupted build, a plain up would otherwise start the development network. UnfinishedStart reads the file.
+cli_note_first_start() {
+    [ ! -e "$home/network.properties" ] && [ ! -e "$home/node-1/chain" ] || return 0
+    while [ "$1" != up ]; do shift; done
+    shift
+    case " $* " in
+        *' --quorum'[\ =]* | *' --genesis'[\ =]* | *' --join'[\ =]*)
+            # In a folder that cannot be written, the build names the cause.
+            { mkdir -p "$home/network" && quoted "$@" >"$home/network/unfinished-start"; } 2>/dev/null || true
+            ;;
+    esac
 }
 
 cli_is_current() {

@@ -33,6 +33,7 @@ public record UnfinishedStart(NetworkHome home) {
                         + ", or discard it with ./rensa reset.");
     }
 
+    /** {@code scripts/cli.sh} writes this file too, before the first build. */
     private Path file() {
         return home.network().resolve("unfinished-start");
     }

@@ -49,7 +49,9 @@ final class NetworkGenesis {
     void requireFit(boolean isRunning) throws IOException {
         Path chosen = options.genesis;
         if (chosen == null && options.quorum == null) {
-            new UnfinishedStart(home).requireNone();
+            if (options.join == null) {
+                new UnfinishedStart(home).requireNone();
+            }
             return;
         }
         if (!home.hasGenesis()) {

@@ -74,6 +74,14 @@ class NetworkHomeTest {
     }
 
     @Test
+    void shouldLetAJoinCompleteAnUnfinishedStart() throws IOException {
+        test.write("network/unfinished-start", "--join TEXT");
+
+        assertThatThrownBy(new NetworkStart(test.home, TestHome.options("--join TEXT"), test.terminal)::run)
+                .hasMessageNotContaining("has not finished");
+    }
+
+    @Test
     void shouldHandOutTheKeysOnceAndNotCallTheUsersKeysNew() throws IOException {
         test.write("own/secrets.yaml", "stringData:\r\n  node-0.key: \"aa\"\r\n  node-1.key: \"bb\"\r\n");
         UpOptions options = TestHome.options("--genesis '" + test.write("own/genesis.json", "{}") + "'");

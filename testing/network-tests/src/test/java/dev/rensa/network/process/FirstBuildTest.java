@@ -151,6 +151,17 @@ class FirstBuildTest {
         assertThat(calls()).singleElement().asString().contains("--projects cli");
     }
 
+    @ParameterizedTest
+    @CsvSource({"--quorum 4 --no-lab, true", "--genesis=own.json, true", "--join TEXT, true", "--nodes 2, false"})
+    void shouldNoteTheChosenNetworkBeforeTheFirstBuild(String options, boolean isNoted) throws IOException {
+        var outcome = run("""
+                cli_has_unknown_option() { false; }
+                build_if_needed() { cat "$home/network/unfinished-start"; }
+                cli_build_network up\s""" + options, "");
+
+        assertThat(outcome.output().equals(options)).as(outcome.output()).isEqualTo(isNoted);
+    }
+
     /** An older Java must get as far as the rule that names JDK 25. */
     @Test
     void shouldStartAJavaThatDoesNotKnowAnOptionForMaven() {
