@@ -285,8 +285,24 @@ class IssuerTasksTest {
                         {'kind':'freeze','symbol':'POINT','holder':'rns1p1'},{'kind':'unfreeze','symbol':'POINT','holder':'rns1p2'}"""));
 
         assertThat(run("history 1"))
-                .containsSubsequence("EXPIRY DATE", " freeze", "redeem", "2027-03-31 (5), never (2)")
+                .containsSubsequence("EXPIRY DATE", " freeze", "sale", "2027-03-31 (5), never (2)")
                 .doesNotContain("unfreeze", "may be missing");
+    }
+
+    @Test
+    void shouldListARefundWithItsOrderNumber() {
+        String id = "9f".repeat(16);
+        wallet.on("GET /wallets/w1/received", "{'received':[]}")
+                .on("GET /transfers?asset=all&counterparty=rns1p1", "{'transfers':[]}")
+                .on("GET /wallets/w1/transfers", """
+                        {'transfers':[{'id':'p','walletId':'w1','state':'final','createdAtMillis':1,'operations':[
+                        {'kind':'revoke','symbol':'POINT','quantity':'5','memo':'4712 %1$s'},
+                        {'kind':'refund','symbol':'POINT','quantity':'120','memo':'4712 %1$s'}]}]}""".formatted(id));
+
+        assertThat(run("history 1"))
+                .containsSubsequence("refund", "120", "4712", "take-back")
+                .doesNotContain(id);
+        assertThat(run("history 1 --json")).contains(id);
     }
 
     @Test

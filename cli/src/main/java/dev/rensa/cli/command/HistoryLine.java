@@ -12,6 +12,7 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
@@ -75,16 +76,19 @@ record HistoryLine(JsonObject json, Instant time) {
     /** Adds one row for coins, or one for each operation. */
     void addTo(TextTable table, ZoneId zone, boolean withId, WalletSession session) {
         boolean isFirst = true;
-        for (PaymentPart part : PaymentPart.of(json, session)) {
+        List<PaymentPart> parts = PaymentPart.of(json, session).stream()
+                .sorted(Comparator.comparing(part -> part.label().secondary()))
+                .toList();
+        for (PaymentPart part : parts) {
             table.row(
                     isFirst ? Display.time(time, zone) : "",
-                    part.kind(),
+                    part.label().name(),
                     part.amount(),
                     part.symbol(),
                     part.from().map(session.names()::nameOf).orElse(""),
                     part.to().map(session.names()::nameOf).orElse(""),
                     isFirst ? json.text("state") : "",
-                    part.memo(),
+                    part.label().memo(),
                     part.lastDays(),
                     isFirst && withId && json.text("direction").equals("sent") ? json.text("id") : "");
             isFirst = false;

@@ -5,6 +5,7 @@ import dev.rensa.cli.terminal.Display;
 import dev.rensa.client.amount.Coins;
 import dev.rensa.client.json.JsonObject;
 import dev.rensa.client.view.OperationDetails;
+import dev.rensa.protocol.transaction.OperationLabel;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Optional;
@@ -65,6 +66,10 @@ record PaymentPart(
                 takesFromHolder ? operation.recipient() : operation.recipient().or(operation::holder),
                 operation.memo(),
                 lastDays(operation));
+    }
+
+    OperationLabel label() {
+        return OperationLabel.of(kind, memo);
     }
 
     private static String lastDays(OperationDetails operation) {

@@ -21,6 +21,7 @@ import dev.rensa.client.view.Asset;
 import dev.rensa.client.view.AssetReport;
 import dev.rensa.client.view.Totals;
 import dev.rensa.client.view.WalletReport;
+import dev.rensa.protocol.transaction.OperationLabel;
 import java.nio.file.Path;
 import java.time.ZoneId;
 import java.util.List;
@@ -296,7 +297,7 @@ public final class StatementCommand {
                 Display.signed(row.change().value()),
                 Display.number(row.balance().value()),
                 row.counterparty().map(names::nameOf).orElse(""),
-                row.memo()));
+                OperationLabel.of(row.kind(), row.memo()).memo()));
         if (rows.isEmpty() && report.rows().cursor().isPresent()) {
             table.row("", "…");
         }

@@ -18,6 +18,7 @@ import dev.rensa.client.view.Asset;
 import dev.rensa.client.view.AssetReport;
 import dev.rensa.client.view.PaymentState;
 import dev.rensa.client.view.ShopSum;
+import dev.rensa.protocol.transaction.OperationLabel;
 import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.util.List;
@@ -185,7 +186,7 @@ public record ShopStatement(Asset asset, String address, PeriodOptions.Days days
                     row.texts("marks").stream()
                             .map(mark -> MARKS.getOrDefault(mark, mark))
                             .collect(Collectors.joining(", ")),
-                    row.text("memo"));
+                    OperationLabel.of(row.text("kind"), row.text("memo")).memo());
         }
         session.terminal().say(table);
     }

@@ -45,7 +45,17 @@ public record ShopMark(PublicKey shop, String tillTag) {
 
     /** The memo of an operation without its mark. */
     public static String plainMemo(AssetOperation operation) {
-        return match(operation).map(it -> it.group("order") + it.group("rest")).orElse(operation.memo());
+        return match(operation).map(ShopMark::withoutMark).orElse(operation.memo());
+    }
+
+    /** The same for the memo of an issue or a revocation. */
+    static String removeFrom(String memo) {
+        Matcher marked = MARKED.matcher(memo);
+        return marked.matches() ? withoutMark(marked) : memo;
+    }
+
+    private static String withoutMark(Matcher marked) {
+        return marked.group("order") + marked.group("rest");
     }
 
     /** An operation without its mark, as release 0.4 orders it. */
