@@ -316,4 +316,19 @@ public final class HistoryStore {
                 .flatMap(List::stream)
                 .toList();
     }
+
+    /** Transactions with stamps whose ids begin with 1 to 64 hexadecimal digits. */
+    public List<TransactionId> stampedIds(String hexPrefix, int limit) {
+        int missing = 2 * TransactionId.LENGTH - hexPrefix.length();
+        TransactionId lowest = TransactionId.fromHex(hexPrefix + "0".repeat(missing));
+        TransactionId highest = TransactionId.fromHex(hexPrefix + "f".repeat(missing));
+        return database.query(
+                "SELECT id FROM passport_page WHERE id_order BETWEEN ? AND ? AND id BETWEEN ? AND ? LIMIT ?",
+                row -> TransactionId.of(row.getBytes("id")),
+                ExplorerDatabase.order(lowest),
+                ExplorerDatabase.order(highest),
+                lowest.toBytes(),
+                highest.toBytes(),
+                limit);
+    }
 }

@@ -13,7 +13,7 @@ import java.util.HexFormat;
 
 /** Accounts whose keys are public. They are used only on networks with test coins. */
 public enum SampleAccount {
-    /** The key at {@code DevelopmentGenesis.FAUCET_PATH} of the faucet's recovery phrase. */
+    /** The key at {@code DevelopmentGenesis.FAUCET_PATH} of the faucet's recovery words. */
     FAUCET("Faucet", "e01fea8a48e2854fdd0255c12b1d704967d9401f11c3f4980006ced8977574dc"),
     BAKERY("Sample bakery", "a1".repeat(32)),
     BOOKSHOP("Sample bookshop", "a2".repeat(32)),

@@ -1,9 +1,11 @@
 package dev.rensa.explorer.web;
 
 import dev.rensa.explorer.api.view.AccountInfo;
+import dev.rensa.explorer.api.view.AccountStatementInfo.StatementRowInfo;
 import dev.rensa.explorer.api.view.OperationInfo;
 import dev.rensa.explorer.api.view.TransactionInfo;
 import dev.rensa.protocol.api.asset.StatementView;
+import dev.rensa.protocol.transaction.OperationLabel;
 import dev.rensa.service.books.CsvTable;
 import io.quarkus.qute.TemplateExtension;
 import java.math.BigDecimal;
@@ -110,6 +112,14 @@ final class AssetFormats {
     /** The symbol, or the short id while the definition is unknown. */
     static String assetName(OperationInfo operation) {
         return Objects.requireNonNullElseGet(operation.symbol(), () -> Formats.shortened(operation.asset()));
+    }
+
+    static OperationLabel label(OperationInfo operation) {
+        return OperationLabel.of(operation.kind(), operation.memo());
+    }
+
+    static String shownMemo(StatementRowInfo row) {
+        return OperationLabel.of(row.kind(), row.memo()).memo();
     }
 
     /** An amount in the asset of an operation. */

@@ -4,6 +4,7 @@ import dev.rensa.protocol.money.Amount;
 import io.quarkus.qute.TemplateExtension;
 import java.math.BigDecimal;
 import java.math.BigInteger;
+import java.math.MathContext;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -87,11 +88,21 @@ final class Formats {
         return number - 1;
     }
 
-    /** A decimal number of any length, rounded to three figures with a power of ten where it is long. */
+    /** A decimal number of any length. A long one gets three figures and an SI prefix: {@code 20.7 M}. */
     static String rough(String decimal) {
-        return decimal.length() <= 7
-                ? grouped(Long.parseLong(decimal))
-                : String.format(Locale.ROOT, "%.2e", new BigDecimal(decimal));
+        BigDecimal number = new BigDecimal(decimal);
+        if (number.precision() <= 7) {
+            return grouped(number.longValue());
+        }
+        String prefixes = "kMGTPEZY";
+        BigDecimal rounded = number.round(new MathContext(3));
+        int thousands = Math.min((rounded.precision() - rounded.scale() - 1) / 3, prefixes.length());
+        return rounded.movePointLeft(3 * thousands).toPlainString() + " " + prefixes.charAt(thousands - 1);
+    }
+
+    /** Whether a field of a header is unused. */
+    static boolean allZeros(String hex) {
+        return hex.chars().allMatch(digit -> digit == '0');
     }
 
     /** The beginning and the end of a hash or an address. */

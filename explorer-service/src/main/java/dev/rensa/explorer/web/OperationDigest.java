@@ -25,15 +25,15 @@ public record OperationDigest(@Nullable OperationInfo first, long more, List<Sum
     /** An amount for people, and the name of its asset. */
     public record Sum(String amount, String symbol) {}
 
-    /** Wallets add operations that clear expired lots. They are shown only if there are no others. */
+    /** Secondary operations, such as the clearing of expired lots, are shown only if there are no others. */
     static OperationDigest of(TransactionInfo transaction, Predicate<OperationInfo> wanted) {
         List<OperationInfo> all =
                 Objects.requireNonNullElse(transaction.operations(), List.<OperationInfo>of()).stream()
                         .filter(wanted)
                         .toList();
-        List<OperationInfo> others =
-                all.stream().filter(it -> !it.kind().equals("clear")).toList();
-        List<OperationInfo> shown = others.isEmpty() ? all : others;
+        List<OperationInfo> shown = prefer(
+                prefer(all, it -> !it.kind().equals("clear")),
+                it -> !AssetFormats.label(it).secondary());
         if (shown.isEmpty()) {
             return new OperationDigest(null, 0, List.of(), "");
         }
@@ -41,7 +41,15 @@ public record OperationDigest(@Nullable OperationInfo first, long more, List<Sum
         OperationInfo first =
                 shown.stream().filter(it -> it.amount() != null).findFirst().orElse(shown.getFirst());
         return new OperationDigest(
-                first, shown.stream().filter(it -> !isAlike(it, first)).count(), sums(shown), first.memo());
+                first,
+                shown.stream().filter(it -> !isAlike(it, first)).count(),
+                sums(shown),
+                AssetFormats.label(first).memo());
+    }
+
+    private static List<OperationInfo> prefer(List<OperationInfo> all, Predicate<OperationInfo> preferred) {
+        List<OperationInfo> some = all.stream().filter(preferred).toList();
+        return some.isEmpty() ? all : some;
     }
 
     private static boolean isAlike(OperationInfo one, OperationInfo other) {

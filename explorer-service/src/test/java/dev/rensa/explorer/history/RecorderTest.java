@@ -122,6 +122,7 @@ class RecorderTest {
         assertThat(kept).isEqualTo(passports.stamps(TransactionId.fromHex(ID)));
         assertThat(kept.stream().map(TransactionObservation::state)).containsExactly("pending", "evicted");
         assertThat(kept.getLast().code()).isEqualTo("mempool-full");
+        assertThat(store.stampedIds(ID.substring(0, 8), 9)).containsOnly(TransactionId.fromHex(ID));
         assertThat(passports.unwritten(10)).isEmpty();
     }
 

@@ -98,7 +98,7 @@ class BrowserTest extends BrowserStories {
         Browser.picture(mempool, "mempool-en-light", false);
         Page page = browser.desk();
         page.navigate("/tx/" + id);
-        assertThat(page.locator("h1 .chip")).hasText("waiting to be mined");
+        assertThat(page.locator("h1 .chip")).hasText("pending");
         assertThat(page.locator(".passport circle.pending")).hasCount(3);
         assertThat(page.locator(".upcoming .coin")).hasCount(1);
         everyNode("/test/mine");

@@ -121,7 +121,21 @@ class PagesTest {
 
     @Test
     void shouldShowATransactionThatWaits() {
-        assertThat(page("/tx/" + WAITING.id())).contains("waiting to be mined");
+        assertThat(page("/tx/" + WAITING.id())).containsPattern("chip warn\">\\s*pending");
+    }
+
+    @Test
+    void shouldFindAReplacedTransactionAndSayWhetherItsReplacementWasPaid() {
+        assertThat(page("/search?q=" + SplitNetwork.REPLACED_TWICE.id()))
+                .contains("This transaction was replaced", "The replacement was mined", "/tx/" + HOSTILE.id());
+        assertThat(page("/tx/" + SplitNetwork.REPLACED_BY_WAITING.id())).contains("has not been paid yet");
+    }
+
+    @Test
+    void shouldShowNoUnusedFieldsAndNoPowersOfTen() {
+        assertThat(page("/block/5")).doesNotContain("State root");
+        assertThat(Formats.rough("20712345")).isEqualTo("20.7 M");
+        assertThat(Formats.rough("999999999")).isEqualTo("1.00 G");
     }
 
     @Test
@@ -189,7 +203,7 @@ class PagesTest {
     @Test
     void shouldShowWhatBecameOfATransactionOnEachNode() {
         assertThat(page("/tx/" + WAITING.id()))
-                .contains("<svg", "accepted", "node-1", "waits-for-block", "as a test has it");
+                .contains("<svg", "</i>pending", "node-1", "waits-for-block", "as a test has it");
         assertThat(page("/tx/" + HOSTILE.id())).contains("no history of this transaction");
     }
 
@@ -237,6 +251,8 @@ class PagesTest {
                         BEST.at(5).hash().toHex(),
                         "＃６",
                         BEST.at(6).hash().toHex(),
+                        "waits",
+                        WAITING.id().toHex(),
                         "0,007",
                         BEST.at(7).hash().toHex(),
                         address(BOB).substring(0, 8),

@@ -221,6 +221,7 @@ class QuorumPagesTest {
         assertThat(get("/api/asset/POINT/statement.csv?month=2026-01").asString())
                 .contains("2150.5");
         get("/api/asset/GOLD").then().statusCode(404).body("code", is("unknown-asset"));
+        given().queryParam("q", "喫茶").get("/api/search").then().body("results.path", contains("/asset/POINT"));
         get("/api/search?q=poi").then().body("results.path", contains("/asset/POINT"));
         get("/api/search?q=" + Cafe.POINT.id()).then().body("results.kind", contains("asset"));
         given().queryParam("q", VotingNetwork.MEMO)

@@ -206,11 +206,14 @@ public class ChainReader {
 
     /** A transaction on the canonical chain, or in a node's mempool. */
     public TransactionInfo transaction(TransactionId id) {
+        return findTransaction(id).orElseThrow(() -> unknownTransaction(id));
+    }
+
+    Optional<TransactionInfo> findTransaction(TransactionId id) {
         ChainViews views = new ChainViews(cursor(), queries);
         return queries.transaction(id)
                 .map(views::transaction)
-                .or(() -> nodes.transaction(id).map(nodes::toTransactionInfo))
-                .orElseThrow(() -> unknownTransaction(id));
+                .or(() -> nodes.transaction(id).map(nodes::toTransactionInfo));
     }
 
     /** Returns an account. All values are zero if it has no activity. */

@@ -1,14 +1,16 @@
 package dev.rensa.explorer.api.query;
 
+import dev.rensa.explorer.api.view.OperationInfo;
 import dev.rensa.explorer.api.view.SearchInfo.Match;
+import dev.rensa.explorer.api.view.TransactionInfo;
 import dev.rensa.explorer.index.AssetLookups;
 import dev.rensa.explorer.index.ChainQueries;
 import dev.rensa.explorer.index.IndexedAsset;
 import dev.rensa.explorer.index.IndexedTransaction;
 import dev.rensa.protocol.asset.AssetDefinition;
-import dev.rensa.protocol.transaction.AssetOperation;
 import dev.rensa.protocol.transaction.AssetTransaction;
 import dev.rensa.protocol.transaction.CoinTransaction;
+import dev.rensa.protocol.transaction.OperationLabel;
 import dev.rensa.protocol.transaction.Transaction;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.List;
@@ -20,8 +22,11 @@ import java.util.stream.Stream;
 @ApplicationScoped
 class LedgerSearch {
 
-    /** A shorter beginning of a memo matches too much. */
-    private static final int MIN_MEMO_PREFIX = 2;
+    /** A shorter part of a memo or a name matches too much. */
+    private static final int MIN_PREFIX = 2;
+
+    /** Names have no index, so a search reads those of at most this many assets. */
+    private static final int MAX_NAMES = 1_000;
 
     private final AssetLookups assets;
     private final ChainQueries queries;
@@ -48,34 +53,63 @@ class LedgerSearch {
                 .filter(match -> term.matches(match.id()));
     }
 
+    Stream<Match> byName(SearchTerm term) {
+        return term.head().length() < MIN_PREFIX
+                ? Stream.empty()
+                : assets.bySymbolPrefix("", MAX_NAMES).stream()
+                        .filter(asset -> term.occursIn(asset.definition().name()))
+                        .map(LedgerSearch::match);
+    }
+
+    /** An order number also finds its earning and its refunds, whose memos go on with marks. */
     Stream<Match> byMemo(String memo, int limit) {
-        return matches(queries.withMemo(memo, limit), memo::equals);
+        return Stream.concat(
+                matches(queries.withMemo(memo, limit), memo::equals),
+                matches(queries.withMemoPrefix(memo + " ", limit), memo::equals));
+    }
+
+    /** Searches transactions that the index does not have yet. */
+    static Stream<Match> byMemo(String memo, List<TransactionInfo> pending) {
+        return pending.stream().filter(it -> shows(it, memo)).map(it -> match(it.id(), memo));
     }
 
     Stream<Match> byMemoPrefix(String prefix, int limit) {
-        return prefix.length() < MIN_MEMO_PREFIX
+        return prefix.length() < MIN_PREFIX
                 ? Stream.empty()
                 : matches(queries.withMemoPrefix(prefix, limit), memo -> memo.startsWith(prefix));
+    }
+
+    private static boolean shows(TransactionInfo transaction, String memo) {
+        List<OperationInfo> operations = transaction.operations();
+        return operations == null
+                ? transaction.memo().equals(memo)
+                : operations.stream()
+                        .anyMatch(it ->
+                                OperationLabel.of(it.kind(), it.memo()).memo().equals(memo));
     }
 
     private static Stream<Match> matches(List<IndexedTransaction> found, Predicate<String> wanted) {
         return found.stream()
                 .map(IndexedTransaction::transaction)
-                .flatMap(transaction -> memos(transaction)
-                        .filter(wanted)
+                .flatMap(it -> shownMemos(it, wanted)
                         .limit(1)
-                        .map(memo -> new Match(
-                                "transaction",
-                                transaction.id().toHex(),
-                                memo,
-                                "/tx/" + transaction.id().toHex())));
+                        .map(memo -> match(it.id().toHex(), memo)));
     }
 
-    private static Stream<String> memos(Transaction transaction) {
+    /** A memo can match with or without its marks. */
+    private static Stream<String> shownMemos(Transaction transaction, Predicate<String> wanted) {
         return switch (transaction) {
-            case CoinTransaction coins -> Stream.of(coins.memo());
-            case AssetTransaction it -> it.operations().stream().map(AssetOperation::memo);
+            case CoinTransaction coins -> Stream.of(coins.memo()).filter(wanted);
+            case AssetTransaction it ->
+                it.operations().stream()
+                        .flatMap(operation -> Stream.of(
+                                        OperationLabel.of(operation).memo())
+                                .filter(shown -> wanted.test(shown) || wanted.test(operation.memo())));
         };
+    }
+
+    private static Match match(String transaction, String memo) {
+        return new Match("transaction", transaction, memo.isEmpty() ? transaction : memo, "/tx/" + transaction);
     }
 
     private static Match match(IndexedAsset asset) {

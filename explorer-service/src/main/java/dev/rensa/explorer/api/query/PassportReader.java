@@ -48,6 +48,11 @@ public class PassportReader {
         return new PassportInfo(id.toHex(), first, pages(stamps), explanations);
     }
 
+    Stream<TransactionId> ids(String hexPrefix, int limit) {
+        return Stream.concat(book.newestIds().stream(), history.stampedIds(hexPrefix, limit).stream())
+                .filter(id -> id.toHex().startsWith(hexPrefix));
+    }
+
     private static List<NodePages> pages(List<TransactionObservation> stamps) {
         Map<String, List<TransactionObservation>> byNode = new LinkedHashMap<>();
         stamps.forEach(stamp ->

@@ -8,7 +8,6 @@ import dev.rensa.explorer.api.view.SearchInfo.Match;
 import dev.rensa.explorer.api.view.TransactionInfo;
 import dev.rensa.explorer.index.ChainQueries;
 import dev.rensa.explorer.observe.NodeDirectory;
-import dev.rensa.explorer.passport.PassportCache;
 import dev.rensa.explorer.tree.TreeTracker;
 import dev.rensa.protocol.address.Address;
 import dev.rensa.protocol.address.InvalidAddressException;
@@ -57,7 +56,7 @@ public class Search {
     private final Labels labels;
     private final AddressNames names;
     private final TreeTracker tree;
-    private final PassportCache passports;
+    private final TraceReader traces;
     private final NodeQueries nodes;
     private final LedgerSearch ledger;
     private final PeerReader peers;
@@ -69,7 +68,7 @@ public class Search {
             Labels labels,
             AddressNames names,
             TreeTracker tree,
-            PassportCache passports,
+            TraceReader traces,
             NodeQueries nodes,
             LedgerSearch ledger,
             PeerReader peers) {
@@ -81,7 +80,7 @@ public class Search {
         this.labels = labels;
         this.names = names;
         this.tree = tree;
-        this.passports = passports;
+        this.traces = traces;
         this.nodes = nodes;
     }
 
@@ -135,7 +134,12 @@ public class Search {
             }
         });
         ledger.byMemo(query, MAX_RESULTS).forEach(matches::add);
-        return matches.isEmpty() ? ledger.byMemoPrefix(query, MAX_RESULTS).toList() : matches;
+        ledger.byName(term).forEach(matches::add);
+        if (matches.isEmpty()) {
+            LedgerSearch.byMemo(query, nodes.pendingTransactionsOrEmpty()).forEach(matches::add);
+            ledger.byMemoPrefix(query, MAX_RESULTS).forEach(matches::add);
+        }
+        return matches;
     }
 
     private static Optional<String> addressFault(SearchTerm term, String prefix) {
@@ -172,17 +176,17 @@ public class Search {
                         .map(block -> block(block.hash().toHex(), block.height())));
     }
 
-    /** Mined transactions, then those that wait or were undone. */
+    /** Mined transactions, then those that wait, or were replaced or undone. */
     private List<String> transactions(SearchTerm term) {
         List<String> known = Stream.concat(
                         queries.transactionsByPrefix(term.head(), candidates(term)).stream(),
-                        passports.newestIds().stream())
+                        traces.observedIds(term.head(), candidates(term)))
                 .map(TransactionId::toHex)
                 .filter(term::matches)
                 .toList();
         boolean onANode = known.isEmpty()
                 && term.head().length() == HASH_DIGITS
-                && nodes.transaction(TransactionId.fromHex(term.head())).isPresent();
+                && traces.knows(TransactionId.fromHex(term.head()));
         return onANode ? List.of(term.head()) : known;
     }
 

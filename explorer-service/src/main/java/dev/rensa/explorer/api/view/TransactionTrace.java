@@ -10,12 +10,14 @@ import org.jspecify.annotations.Nullable;
  * @param transaction absent if it is gone and no node has a block with it
  * @param gone whether it is neither on a node's chain nor in a mempool
  * @param replacedBy id of the transaction that took its nonce; absent if none is known
+ * @param replacement that transaction; absent unless it is in a block or a mempool
  */
 public record TransactionTrace(
         @Nullable TransactionInfo transaction,
         PassportInfo passport,
         boolean gone,
-        @Nullable String replacedBy) {
+        @Nullable String replacedBy,
+        @Nullable TransactionInfo replacement) {
 
     /** Hashes of the blocks that contain it, on any branch. */
     public List<String> blocks() {
@@ -32,6 +34,31 @@ public record TransactionTrace(
     /** Whether it was in a block before it vanished. */
     public boolean undone() {
         return gone && !blocks().isEmpty();
+    }
+
+    /** The replacement, for a list of transactions. */
+    public List<TransactionInfo> replacements() {
+        return Stream.ofNullable(replacement).toList();
+    }
+
+    /** Whether its replacement only uses up the nonce. */
+    public boolean cancelled() {
+        if (replacement == null) {
+            return false;
+        }
+        List<OperationInfo> operations = replacement.operations();
+        return operations == null ? replacement.recipient().equals(replacement.sender()) : operations.isEmpty();
+    }
+
+    /** Whether it is on the best chain, and was never seen in another block. */
+    public boolean inOneBlock() {
+        return !gone && !waiting() && blocks().size() == 1;
+    }
+
+    /** Whether a node does not have it in a block. */
+    public boolean missingOnANode() {
+        return passport.explanations().stream()
+                .anyMatch(said -> said.explanation().mined() == null);
     }
 
     public boolean waiting() {

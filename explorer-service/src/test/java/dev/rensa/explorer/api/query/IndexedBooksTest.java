@@ -42,6 +42,7 @@ import dev.rensa.protocol.state.KnownAccount;
 import dev.rensa.protocol.state.KnownAccountKey;
 import dev.rensa.protocol.state.StateKey;
 import dev.rensa.protocol.transaction.AssetOperation;
+import dev.rensa.protocol.transaction.ShopMark;
 import dev.rensa.protocol.transaction.Transaction;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -244,6 +245,21 @@ class IndexedBooksTest {
                         .rows())
                 .extracting(StatementRowInfo::kind)
                 .containsExactly("genesis", "out", "out");
+    }
+
+    @Test
+    void shouldFindASaleAndItsEarningByTheirOrderNumber() {
+        String marked = ShopMark.of(BOB.publicKey(), "till").on("4712");
+        AssetOperation sale = new AssetOperation.Redeem(POINT.id(), CAROL.publicKey(), Cafe.JUNE, 1, "4712");
+        AssetOperation earning = new AssetOperation.Issue(POINT.id(), BOB.publicKey(), Cafe.JUNE, 5, marked);
+        index(CAFE.withAt(
+                CAFE.tip().header().timestampMillis() + 1,
+                Cafe.signed(GENESIS, BOB, 2, Amount.ZERO, earning),
+                Cafe.signed(GENESIS, BOB, 3, Amount.ZERO, sale)));
+
+        assertThat(new LedgerSearch(database.assets(), database.queries()).byMemo("4712", 9))
+                .extracting("label")
+                .containsExactly("4712", "4712");
     }
 
     @Test

@@ -149,7 +149,7 @@ class FirstVisitIT {
         visitor.part("yes").click();
         visitor.part("explorer").click();
 
-        assertThat(page.locator("h1 .chip")).hasText(visitor.reads("waiting to be mined", "マイニング待ち"));
+        assertThat(page.locator("h1 .chip")).hasText(visitor.reads("pending", "処理待ち"));
         assertThat(page.locator(".upcoming .coin")).isVisible();
         assertThat(page.locator(".own-name").last()).hasText("Hanako");
         visitor.looksAt("2-waiting");
