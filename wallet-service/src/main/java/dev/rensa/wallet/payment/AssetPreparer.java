@@ -169,7 +169,7 @@ public final class AssetPreparer {
                     WalletProblem.RULES_TOO_OLD,
                     "`" + kind.code() + "` needs rules " + needed + ", and this network has rules " + rules
                             + ": upgrade all nodes, wallets and explorers,"
-                            + " then switch with `rensa validators arm` (docs/operate/upgrades.md)");
+                            + " then switch with `rensa validators arm`");
         }
     }
 

@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
 
 /**
  * Numbers as people and spreadsheets write them: full-width digits, groups of three, and a point or a comma before the
- * decimals. The wallet's page reads the amounts of its fields by the same rules ({@code money.js}).
+ * decimals. The wallet's page reads the amounts of its fields by similar rules ({@code money.js}).
  */
 public final class WrittenNumber {
 

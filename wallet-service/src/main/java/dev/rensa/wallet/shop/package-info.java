@@ -13,6 +13,8 @@
 /// - An admission without effect records an undo that moves no points (`EmptyReversal`), or the first account of
 ///   forwarded points (`ForwardedIssue`).
 /// - `TillTag` names the till in the milliseconds of a redemption's deadline.
+///
+/// `OperationLabel` removes these marks from the memos that people see.
 @NullMarked
 package dev.rensa.wallet.shop;
 

@@ -115,7 +115,7 @@ function stateOf(sale) {
     return [say("stateFailed"), "bad"];
   }
   if (sale.state !== "final" || isRefunding(sale)) {
-    return [say("stateSubmitted"), "warn"];
+    return [say("salePending"), "warn"];
   }
   if (exact(sale.owed?.quantity ?? 0) > 0n) {
     return [say("saleOwes", grouped(exact(sale.owed.quantity))), "warn"];

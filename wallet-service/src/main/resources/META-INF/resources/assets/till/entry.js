@@ -2,7 +2,7 @@
 import { readQuantity } from "../wallet/asset/order.js";
 import { copy, say, setOptional, setText } from "../wallet/dom.js";
 import { focusInvalid, forgiveEdits, judge } from "../wallet/forms.js";
-import { coins, exact, parseQuantity, sentence, show, typed } from "../wallet/money.js";
+import { coins, exact, parseQuantity, sentence, show } from "../wallet/money.js";
 import { expiryText, plainCode, timeOfDay } from "../card/texts.js";
 import { refundRequest, saleRequest } from "./requests.js";
 import { ignoreSecondTap } from "./taps.js";
@@ -18,7 +18,7 @@ export function saleView(asset, card, balance, counter) {
   setText(parts.spendLabel, say("tillSpend"));
   parts.spend.closest(".field").hidden = exact(asset.maxCharge) === 0n;
   parts.earn.closest(".field").hidden = exact(asset.maxEarn) === 0n;
-  whenTapped(parts.all, counter, () => fill(parts.spend, typed(available)));
+  whenTapped(parts.all, counter, () => fill(parts.spend, coins(available)));
   const describe = () => {
     const [spent, earned] = [parts.spend, parts.earn].map((field) => parseQuantity(field.value, asset.decimals));
     const earnsOnly = earned && !spent;
@@ -61,8 +61,8 @@ export function refundView(asset, sale, counter) {
   setText(parts.submit, say("undoSale"));
   parts.earn.closest(".field").hidden = true;
   parts.spend.closest(".field").hidden = parts.keypad.hidden = left === 0n;
-  parts.spend.value = typed(left);
-  whenTapped(parts.all, counter, () => fill(parts.spend, typed(left)));
+  parts.spend.value = coins(left);
+  whenTapped(parts.all, counter, () => fill(parts.spend, coins(left)));
   whenValid(parts, counter, () => {
     const quantity = left > 0n ? readQuantity(parts.spend, asset) : undefined;
     if (quantity && exact(quantity) > left) {

@@ -1,6 +1,7 @@
 // A new wallet: fresh words, words that exist, or addresses to watch. Fresh words are held in this view's memory alone.
 import { DISTINCT_NAME, explain, get, post, query } from "./api.js";
 import { announce, ask, copy, once, say } from "./dom.js";
+import { status } from "./network.js";
 
 const WORDS_ASKED = 3;
 
@@ -74,7 +75,7 @@ function read(parts) {
   }
 }
 
-/** Shows the words in place of the form, asks for some of them, and only then leads on. */
+/** Shows the words in place of the form, and asks for some of them. On a test network, the user can skip that. */
 function showWords(view, form, wallet) {
   const words = wallet.mnemonic.split(" ");
   const parts = copy("view-words");
@@ -83,6 +84,15 @@ function showWords(view, form, wallet) {
     removeEventListener("beforeunload", warn);
     view.mayLeave = undefined;
   };
+  const openWallet = (message) => {
+    leave();
+    announce(say(message));
+    location.hash = `#/wallets/${encodeURIComponent(wallet.id)}`;
+  };
+  const isTestNetwork = Boolean(status().faucetAddress);
+  parts.optional.hidden = !isTestNetwork;
+  parts.next.classList.toggle("secondary", isTestNetwork);
+  parts.skip.addEventListener("click", () => openWallet("walletMade"));
   parts.words.append(
     ...words.map((word) => {
       const item = document.createElement("li");
@@ -113,9 +123,7 @@ function showWords(view, form, wallet) {
       wrong.focus();
       return;
     }
-    leave();
-    announce(say("wordsDone"));
-    location.hash = `#/wallets/${encodeURIComponent(wallet.id)}`;
+    openWallet("wordsDone");
   });
   form.replaceWith(parts.root);
   const heading = parts.root.querySelector("h1");

@@ -1,6 +1,6 @@
 // The fee and the waiting time of a payment, from the rates of GET /fees.
 import { say } from "./dom.js";
-import { getFromNode } from "./network.js";
+import { getFromNode, status } from "./network.js";
 
 const KIB = 1024n;
 export const MAX_MEMO_BYTES = 256;
@@ -20,10 +20,16 @@ export function feeFor(fees, urgency, memo) {
   return fee > BigInt(fees.minimumFee) ? fee : BigInt(fees.minimumFee);
 }
 
-/** How long a payment with this fee probably waits for its block, in words. */
+/** Whether a faster payment costs more than a slower one. */
+export function hasSpeeds(fees, memo) {
+  return new Set(fees.rates.map(({ urgency }) => feeFor(fees, urgency, memo))).size > 1;
+}
+
+/** How long a payment with this fee probably needs to become final, in words. */
 export function timeFor(fees, fee, memo) {
   const met = fees.rates.find((rate) => feeFor(fees, rate.urgency, memo) <= fee);
-  return say(met ? "timeAbout" : "timeOver", duration((met ?? fees.rates.at(-1)).expectedMillis));
+  const confirmingMillis = (status().confirmations - 1) * fees.spacingMillis;
+  return say(met ? "timeAbout" : "timeOver", duration((met ?? fees.rates.at(-1)).expectedMillis + confirmingMillis));
 }
 
 function duration(millis) {

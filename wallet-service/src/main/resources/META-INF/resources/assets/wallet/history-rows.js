@@ -1,5 +1,5 @@
 // The rows of a wallet's payments.
-import { asRequested, showSummary, sumsOf } from "./asset/operations.js";
+import { asRequested, memoOf, showSummary, sumsOf } from "./asset/operations.js";
 import { say, setOptional, setText, setTime } from "./dom.js";
 import { linkReceived, linkTransfer } from "./explorer.js";
 import { show } from "./money.js";
@@ -29,7 +29,7 @@ export function fillTransfer(parts, transfer) {
   parts.amount.classList.toggle("gone", isUnpaid(transfer.state));
   linkTransfer(parts.explorer, transfer);
   setTime(parts.time, timeOfSent(transfer));
-  setOptional(parts.memo, transfer.memo || transfer.operations?.find(({ memo }) => memo)?.memo);
+  setOptional(parts.memo, memoOf(transfer));
 }
 
 export function fillReceived(parts, payment, path) {
@@ -44,15 +44,15 @@ export function fillReceived(parts, payment, path) {
     }
     show(parts.amount, payment.amount, symbol(), "+");
   }
-  const gains = payment.kind !== "assets" || sumsOf(payment.operations, payment)[0]?.plus === "+";
-  parts.amount.classList.toggle("in", gains && isDone(payment));
+  const gains = payment.kind !== "assets" || sumsOf(payment.operations, payment).every(({ plus }) => plus);
+  parts.amount.classList.toggle("in", gains && payment.state === "final");
   parts.amount.classList.toggle("gone", payment.state === "orphaned");
   showReceivedState(parts.state, payment);
   linkReceived(parts.explorer, payment);
   if (payment.atMillis !== undefined) {
     setTime(parts.time, payment.atMillis);
   }
-  setOptional(parts.memo, payment.memo);
+  setOptional(parts.memo, memoOf(payment));
 }
 
 export function fillPayout(parts, payout, path) {

@@ -3,8 +3,8 @@
 const DECIMALS = 8;
 const MOST = 2n ** 63n - 1n;
 
-/** One separator and three digits after it: a thousand and more in one country, one and a fraction in another. */
-const EITHER = /^[1-9]\d{0,2}[.,]\d{3}$/;
+/** 1,125 and 25.000 mean thousands in one country, and decimals in another. 1.125 is how the pages write decimals. */
+const EITHER = /^[1-9]\d{0,2}(?:,\d{3}|\.\d\d0)$/;
 
 /** Numbers as people write them, each with what is only there for the eye, and the sign before the decimals. */
 const FORMS = [
@@ -22,12 +22,12 @@ export function isEither(text) {
 /** Both meanings of such a number, each written so that it has only one. */
 export function meaningsOf(text) {
   const plain = plainOf(text);
-  return [plain.replace(/[.,]/, ""), typed(exact(plain.replace(",", ".")))];
+  return [plain.replace(/[.,]/, ""), coins(exact(plain.replace(",", ".")))];
 }
 
 /**
  * A number as people write it, with a point before its decimals and without groups; null for anything else, and for one that
- * can mean two things. The wallet reads the numbers of files by the same rules (WrittenNumber).
+ * can mean two things. WrittenNumber reads the numbers of files.
  */
 export function parseNumber(text) {
   const plain = plainOf(text);
@@ -80,17 +80,11 @@ export function requested(transfer) {
   return transfer.amount === undefined || transfer.amount === null ? exact(transfer.coins) : BigInt(transfer.amount);
 }
 
-/** Mon as the shortest exact decimal text of coins, as the API takes it. */
+/** Mon as the shortest exact decimal text of coins, as the API and the fields take it. */
 export function coins(mon) {
   const [whole, decimals] = split(BigInt(mon));
   const short = decimals.replace(/0+$/, "");
   return short ? `${whole}.${short}` : whole;
-}
-
-/** The same for a field that the page reads again. A fourth decimal gives a number such as 1.125 one meaning. */
-export function typed(mon) {
-  const text = coins(mon);
-  return isEither(text) ? `${text}0` : text;
 }
 
 /** The same for people, as the explorer writes it: 999,200 or −1.5. */

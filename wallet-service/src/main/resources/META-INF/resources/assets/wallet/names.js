@@ -36,8 +36,8 @@ function remember(found) {
     ...contacts.map(({ name, address }) => ({ name, address })),
     ...own.flatMap(accountsOf),
     ...own.map(({ reference, address }) => ({ name: reference, address })),
-    { name: say("faucet"), address: status().faucetAddress },
-    ...status().nodes.map((node) => ({ name: node.name, address: node.miner })),
+    { name: say("faucet"), address: status().faucetAddress, ofNetwork: true },
+    ...status().nodes.map((node) => ({ name: node.name, address: node.miner, ofNetwork: true })),
   ].filter(({ name, address }) => name && address);
   byAddress = groupBy(entries, (entry) => entry.address);
   byName = groupBy(entries, (entry) => folded(entry.name));
@@ -108,9 +108,9 @@ function prefixOf(text) {
   return status().network?.addressPrefix ?? text.toLowerCase().split("1")[0];
 }
 
-/** Each known address once, with its name and its wallet's reference. */
+/** Each address of a contact or an own wallet once, with its name and its wallet's reference. */
 export function namedAddresses() {
-  return Array.from(byAddress.values(), ([first]) => first);
+  return Array.from(byAddress.values(), ([first]) => first).filter((entry) => !entry.ofNetwork);
 }
 
 export function contactOf(name) {

@@ -1,6 +1,6 @@
 // One payment that came in: from whom, in which block, and how sure it is.
 import { get } from "./api.js";
-import { fillOperations, sumsOf } from "./asset/operations.js";
+import { fillOperations, memoOf, sumsOf } from "./asset/operations.js";
 import { copy, say, setOptional, setText, timeText } from "./dom.js";
 import { linkReceived } from "./explorer.js";
 import { fillAddress, fillBlock, fillCode, fillFacts } from "./facts.js";
@@ -55,7 +55,7 @@ function showPayment(parts, payment, wallet) {
   if (payment.kind === "assets") {
     setText(parts.title, say(sumsOf(payment.operations, payment).some(({ plus }) => plus) ? "received" : "assetRequest"));
     showAll(parts.amount, sumsOf(payment.operations, payment));
-    fillOperations(parts.operations, payment.operations, { received: payment, memo: payment.memo });
+    fillOperations(parts.operations, payment.operations, { received: payment, memo: memoOf(payment) });
   } else {
     show(parts.amount, payment.amount, symbol(), "+");
   }
@@ -88,8 +88,8 @@ function facts(payment, wallet) {
     const account = wallet.accounts.find((each) => each.index === payment.account);
     all.push([say("toAccount"), text(account?.label ?? say("accountNumber", payment.account))]);
   }
-  if (payment.memo) {
-    all.push([say("memo"), text(payment.memo)]);
+  if (memoOf(payment)) {
+    all.push([say("memo"), text(memoOf(payment))]);
   }
   if (payment.confirmations !== undefined) {
     all.push([say("confirmations"), text(confirmationsText(payment))]);

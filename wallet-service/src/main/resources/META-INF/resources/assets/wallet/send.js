@@ -3,9 +3,9 @@ import { call, get } from "./api.js";
 import { deliveryOf, follow } from "./delivery.js";
 import { copy, decide, say, setText, setWhole } from "./dom.js";
 import { fillAddress } from "./facts.js";
-import { feeFor, loadFees, timeFor } from "./fees.js";
+import { feeFor, hasSpeeds, loadFees, timeFor } from "./fees.js";
 import { accountName, focusInvalid, forgiveEdits, judge, memoProblem, offerAccounts, submits } from "./forms.js";
-import { amountProblem, coins, parseCoins, sentence, show, typed } from "./money.js";
+import { amountProblem, coins, parseCoins, sentence, show } from "./money.js";
 import { labelOf, nameOf } from "./names.js";
 import { symbol } from "./network.js";
 import { offerRecipients, readRecipient } from "./recipients.js";
@@ -70,7 +70,7 @@ function showCost(form) {
   const time = (mon) => (fees && mon !== null ? timeFor(fees, mon, parts.memo.value) : "–");
   if (form.sendsAll && known) {
     const rest = BigInt(pendingBalance) - (fee ?? 0n);
-    parts.amount.value = typed(rest > 0n ? rest : 0n);
+    parts.amount.value = coins(rest > 0n ? rest : 0n);
   }
   const mon = parseCoins(parts.amount.value);
   setText(parts.available, known ? say("available", text(pendingBalance)) : say("unknownBalance"));
@@ -81,6 +81,8 @@ function showCost(form) {
   setText(parts.costTime, time(fee));
   setText(parts.costTotal, text(mon === null || fee === null ? null : mon + fee));
   parts.ownFee.hidden = parts.form.elements.urgency.value !== "own";
+  parts.speeds.hidden = parts.ownFee.hidden && !(fees && hasSpeeds(fees, parts.memo.value));
+  parts.feeRow.hidden = parts.totalRow.hidden = parts.speeds.hidden && fee === 0n;
   parts.all.disabled = !known;
   parts.review.disabled = !fees;
 }

@@ -3,7 +3,7 @@ import { call, DISTINCT_NAME, get, post, query } from "./api.js";
 import { LIMITS, assetLimitsOf } from "./asset/limits.js";
 import { announce, ask, copy, fillList, say, setOptional, setShort, setText } from "./dom.js";
 import { clicks, submits } from "./forms.js";
-import { amountProblem, parseCoins, typed } from "./money.js";
+import { amountProblem, coins, parseCoins } from "./money.js";
 import { getNamed, labelOf, learnNames, learnTexts, nameOf, resolve } from "./names.js";
 import { hasAssets, status } from "./network.js";
 
@@ -93,7 +93,7 @@ function showWallet(parts, wallet, path) {
 
 function showPolicy(parts, policy) {
   for (const limit of LIMITS) {
-    parts[limit].value = policy[limit] === undefined ? "" : typed(policy[limit]);
+    parts[limit].value = policy[limit] === undefined ? "" : coins(policy[limit]);
   }
   parts.assetLimit.show(policy.assets ?? []);
   parts.recipients.value = (policy.recipients ?? []).join("\n");

@@ -80,7 +80,7 @@ async function showPage(parts, path, shown) {
   fillList(parts.rows, [...shown.rows.entries()], ([at]) => at, () => copy("item-statement-row"), (item, [, row]) => {
     setTime(item.time, row.atMillis, false);
     setText(item.what, [say(KINDS[row.kind]), row.counterparty && partyOf(row.counterparty)].filter(Boolean).join(" · "));
-    setOptional(item.memo, row.memo);
+    setOptional(item.memo, row.shownMemo);
     show(item.amount, exact(row.quantity), "", "+");
     item.amount.classList.toggle("in", exact(row.quantity) > 0n);
     show(item.balance, exact(row.balance.quantity), "");

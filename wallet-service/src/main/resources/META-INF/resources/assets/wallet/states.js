@@ -1,4 +1,4 @@
-// A transfer's states in words and colours.
+// A transfer's states in words and colours. The English words are those of the API and the command line.
 import { say } from "./dom.js";
 import { status } from "./network.js";
 
@@ -16,7 +16,7 @@ const NAMES = {
   "awaiting-approval": "stateAwaiting",
 };
 
-const COLOURS = { final: "good", mined: "good", failed: "bad", replaced: "bad", expired: "bad" };
+const COLOURS = { final: "good", failed: "bad", replaced: "bad", expired: "bad" };
 
 export function stateName(state) {
   return NAMES[state] ? say(NAMES[state]) : state;

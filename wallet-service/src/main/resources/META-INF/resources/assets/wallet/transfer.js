@@ -1,6 +1,6 @@
 // One payment: how far it is, what it is, and the log that tells how it came there.
 import { call, explain, explainReason, get, post, saveAnswer } from "./api.js";
-import { asRequested, fillOperations, sizesOf } from "./asset/operations.js";
+import { asRequested, fillOperations, memoOf, sizesOf } from "./asset/operations.js";
 import { announce, ask, clockText, copy, fillList, once, say, setText, setTime, timeText } from "./dom.js";
 import { linkTransfer } from "./explorer.js";
 import { fillAddress, fillBlock, fillCode, fillFacts } from "./facts.js";
@@ -11,7 +11,6 @@ import { hasAssets, hasRefunds, symbol } from "./network.js";
 import { confirmationsText, isDone, isOpen, isUnpaid, showState, stateName } from "./states.js";
 
 const STEPS = ["requested", "reserved", "signed", "submitted", "mined", "final"];
-const STEP_NAMES = ["stepRequested", "stepReserved", "stepSigned", "stepSubmitted", "stepMined", "stepFinal"];
 const EXPLANATIONS = {
   requested: "eventRequested",
   reserved: "eventReserved",
@@ -46,7 +45,7 @@ function showTransfer(parts, transfer) {
     setText(parts.title, say(pays ? "transfer" : "assetRequest"));
     showAll(parts.amount, sizesOf(transfer.operations));
     const done = isDone(transfer) ? transfer.operations : asRequested(transfer.operations);
-    fillOperations(parts.operations, [...done, ...asRequested(transfer.leftOut ?? [])], { memo: transfer.memo });
+    fillOperations(parts.operations, [...done, ...asRequested(transfer.leftOut ?? [])], { memo: transfer.memo && memoOf(transfer) });
   } else {
     show(parts.amount, transfer.amount, symbol());
   }
@@ -93,7 +92,7 @@ function showSteps(parts, transfer) {
   const times = new Map(transfer.history.map((event) => [event.state, event.atMillis]));
   fillList(parts.steps, STEPS, (step) => step, () => copy("item-step"), (item, step) => {
     const at = STEPS.indexOf(step);
-    setText(item.label, say(STEP_NAMES[at]));
+    setText(item.label, stateName(step));
     item.root.className = at <= reached ? "done" : "";
     item.root.toggleAttribute("aria-current", false);
     if (at === reached) {
@@ -113,8 +112,8 @@ function facts(transfer) {
     [say("from"), address(transfer.sender)],
     [say("fee"), text(sentence(transfer.offeredFee ?? transfer.fee, symbol()))],
   ];
-  if (transfer.memo) {
-    all.push([say("memo"), text(transfer.memo)]);
+  if (transfer.memo && memoOf(transfer)) {
+    all.push([say("memo"), text(memoOf(transfer))]);
   }
   if (transfer.confirmations !== undefined) {
     all.push([say("confirmations"), text(confirmationsText(transfer))]);

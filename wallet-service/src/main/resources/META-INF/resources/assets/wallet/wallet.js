@@ -49,7 +49,7 @@ function showWallet(parts, wallet, { assets: holdings, complete }, assets) {
   parts.incomplete.hidden = complete;
   setText(parts.label, labelOf(wallet));
   setOptional(parts.kind, kindOf(wallet));
-  setOptional(parts.reference, wallet.reference);
+  setOptional(parts.reference, wallet.reference !== wallet.label && wallet.reference);
   showBalance(parts, wallet);
   showHoldings(parts, wallet, holdings, assets);
   const isCard = hasOnlyAssets(wallet, holdings);

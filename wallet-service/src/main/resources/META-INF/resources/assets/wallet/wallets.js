@@ -44,7 +44,7 @@ export async function walletsView() {
   return { root: parts.root, refresh, poll: () => showNodes(parts) };
 }
 
-/** Test coins have no value, so this wallet is created without the step of writing down its recovery phrase. */
+/** Test coins have no value, so this wallet is created without the step of writing down its recovery words. */
 async function testWallet() {
   const label = say("testWallet");
   const { wallets } = await get(`/wallets${query({ label })}`);
@@ -90,7 +90,7 @@ function fillWallet(parts, wallet) {
   setText(parts.label, wallet.label);
   parts.label.href = `#/wallets/${encodeURIComponent(wallet.id)}`;
   setOptional(parts.kind, kindOf(wallet));
-  setOptional(parts.reference, wallet.reference);
+  setOptional(parts.reference, wallet.reference !== wallet.label && wallet.reference);
   setShort(parts.address, wallet.address);
   showBalance(parts, wallet);
   const amounts = Array.from(groupBy(wallet.holdings, ({ symbol }) => symbol), ([symbol, ofAccounts]) => ({

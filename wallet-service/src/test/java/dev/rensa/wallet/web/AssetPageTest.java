@@ -97,7 +97,7 @@ class AssetPageTest extends PageTestBase {
                                 DateTimeFormatter.ofPattern("d MMMM", Locale.UK).format(lastDay)));
         assertThat(page.locator(".holding").filter(having(value))).containsText("1,200.25 " + value);
         Locator rows = page.locator("[data-part=history] li");
-        assertThat(rows.filter(having("redeemed at Corner café"))).containsText("−120 " + points);
+        assertThat(rows.filter(having("sale at Corner café"))).containsText("−120 " + points);
 
         button(page, "Search").click();
         page.getByLabel("Memo").fill("order 4711");
@@ -183,7 +183,7 @@ class AssetPageTest extends PageTestBase {
     private void confirm(Page page, String yes) {
         assertThat(page.getByRole(AriaRole.DIALOG)).isVisible();
         button(page, yes).click();
-        assertThat(page.locator("h1 .chip")).hasText("pending");
+        assertThat(page.locator("h1 .chip")).hasText("submitted");
         WalletSteps.mineWhatWaits(chain);
         assertThat(page.locator("h1 .chip")).hasText("final");
     }

@@ -53,7 +53,7 @@ class PayoutPageTest extends PageTestBase {
         Locator lines = page.locator("ol[data-part=lines] li");
         assertThat(lines).hasCount(2);
         assertThat(lines.first()).containsText("Aiko");
-        assertThat(page.locator("[data-part=states]").first()).containsText("pending 2");
+        assertThat(page.locator("[data-part=states]").first()).containsText("submitted 2");
         // The two lines may reach the nodes one after the other.
         AssetSteps.mineUntil(chain, URI.create(page.url()).getFragment(), "payout.states.final", 2);
         assertThat(page.locator("[data-part=states]").first()).containsText("final 2");
@@ -187,11 +187,11 @@ class PayoutPageTest extends PageTestBase {
         Page page = open("en", ColorScheme.LIGHT, DESKTOP);
         page.navigate("/#/wallets/" + wallet);
         Locator rows = page.locator(".rows[data-part=history] li");
-        assertThat(rows).containsText("pending");
+        assertThat(rows).containsText("submitted");
         assertThat(rows).containsText("from Visitor");
         assertThat(page.locator(".incoming")).hasText("+1.5 RNS on the way");
         rows.locator("a.main").click();
-        assertThat(heading(page)).containsText("pending");
+        assertThat(heading(page)).containsText("submitted");
         chain.mine();
         assertThat(heading(page)).containsText("mined");
         page.goBack();
@@ -211,7 +211,7 @@ class PayoutPageTest extends PageTestBase {
         chain.mine(2);
         assertThat(heading(page)).containsText("final");
         chain.reorganise(3);
-        assertThat(heading(page)).containsText("undone");
+        assertThat(heading(page)).containsText("orphaned");
         Chromium.requireAccessible(page);
         chain.mine(7);
         assertThat(heading(page)).containsText("final");

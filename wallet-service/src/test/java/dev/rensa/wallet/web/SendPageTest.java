@@ -4,6 +4,7 @@ import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertTha
 
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
+import com.microsoft.playwright.Route;
 import com.microsoft.playwright.options.AriaRole;
 import com.microsoft.playwright.options.ColorScheme;
 import dev.rensa.protocol.transaction.CoinTransaction;
@@ -38,16 +39,16 @@ class SendPageTest extends PageTestBase {
         button(page, "Rainy day").click();
         button(page, "Send all").click();
         assertThat(page.getByLabel("Amount")).hasValue("10");
-        assertThat(page.locator(".cost")).containsText("about 25 seconds");
+        assertThat(page.locator(".cost")).containsText("about 35 seconds");
         page.getByLabel("Fast").check();
         page.getByLabel("Memo").fill("貯金");
         button(page, "Review").click();
         Locator dialog = page.getByRole(AriaRole.DIALOG);
-        assertThat(dialog).containsText("about 5 seconds");
+        assertThat(dialog).containsText("about 15 seconds");
         assertThat(dialog.locator(".total dd")).hasText("10 RNS");
         button(page, "Send now").click();
 
-        assertThat(page.locator("h1 .chip")).hasText("pending");
+        assertThat(page.locator("h1 .chip")).hasText("submitted");
         Chromium.requireAccessible(page);
         // The fake node asks 2 mon per byte for the next block, and the memo has 6 bytes.
         int fee = 2 * (CoinTransaction.MIN_BYTES + 6);
@@ -59,5 +60,32 @@ class SendPageTest extends PageTestBase {
         Assertions.assertThat(explorer.getFragment())
                 .isEqualTo("names={\"%s\":\"Test wallet\",\"%s\":\"Rainy day\"}", WalletSteps.address(wallet), savings);
         chain.mine(4);
+    }
+
+    @Test
+    void shouldAskNeitherForWordsNorForASpeedThatMakeNoDifference() {
+        Page page = open("en", ColorScheme.LIGHT, PHONE);
+        String free = """
+                {"minimumFee":0,"transferBytes":167,"spacingMillis":5000,"rates":[
+                {"urgency":"next","feePerKib":0,"expectedMillis":5000},
+                {"urgency":"soon","feePerKib":0,"expectedMillis":5000},
+                {"urgency":"relaxed","feePerKib":0,"expectedMillis":5000}]}""";
+        page.route(
+                "**/fees",
+                route -> route.fulfill(new Route.FulfillOptions()
+                        .setContentType("application/json")
+                        .setBody(free)));
+        page.navigate("/#/new");
+
+        page.locator("#wallet-label").fill("Second try");
+        page.locator("[data-part=submit]").click();
+        button(page, "Skip and open the wallet").click();
+        link(page, "Send").click();
+        page.getByLabel("Recipient").fill("fauc");
+
+        assertThat(page.locator(".cost")).containsText("seconds");
+        assertThat(page.getByLabel("Fast")).isHidden();
+        assertThat(page.locator(".cost .total")).isHidden();
+        assertThat(button(page, "Faucet")).isHidden();
     }
 }

@@ -137,6 +137,7 @@ class TillPageTest extends PageTestBase {
         namesTheCauseOfARefusal();
         resumesARequestOfTheLastRelease();
         refundsAPartOnceAfterALostAnswer();
+        namesTheRefundInTheWallet();
         closesTheDay();
         showsTheCardUntilItIsLost();
         cancelsAWaitingSale();
@@ -421,6 +422,15 @@ class TillPageTest extends PageTestBase {
 
         assertThat(answer()).containsText("Refunded 30 %1$s 2 %1$s taken back".formatted(points));
         sales().body("totals.refunds", equalTo(1));
+    }
+
+    private void namesTheRefundInTheWallet() {
+        office.navigate("/#/wallets/" + hanako);
+        Locator history = office.locator(".rows[data-part=history]");
+
+        assertThat(history).containsText("refund of a sale at " + points + " bakery");
+        assertThat(history).containsText("earning at " + points + " bakery");
+        assertThat(history).not().containsText(Pattern.compile("shop:|[0-9a-f]{32}|1 more"));
     }
 
     private void closesTheDay() {

@@ -69,10 +69,10 @@ class WalletPageTest extends PageTestBase {
         dialog.getByText("Send now").dblclick();
 
         Locator state = page.locator("h1 .chip");
-        assertThat(state).hasText("pending");
+        assertThat(state).hasText("submitted");
         WalletSteps.mineWhatWaits(chain);
         assertThat(state).hasText("final");
-        assertThat(page.locator("[data-part=history] tr").first()).containsText("accepted");
+        assertThat(page.locator("[data-part=history] tr").first()).containsText("requested");
         Chromium.requireAccessible(page);
         Chromium.shoot(page, "payment-en-light");
         Assertions.assertThat(WalletSteps.payments(wallet)).hasSize(1);
@@ -83,7 +83,7 @@ class WalletPageTest extends PageTestBase {
         assertThat(page.locator(".rows[data-part=history] li").last()).containsText("+10 RNS");
         assertThat(page.locator(".sum.big")).hasText("8.5 RNS");
         WalletSteps.pay(wallet, RECIPIENT, "hojicha, roasted today");
-        assertThat(page.locator(".rows[data-part=history] li").first()).containsText("pending");
+        assertThat(page.locator(".rows[data-part=history] li").first()).containsText("submitted");
         page.locator("#said").dispatchEvent("click");
         Chromium.shoot(page, "wallet-en-light");
     }
@@ -163,10 +163,10 @@ class WalletPageTest extends PageTestBase {
         page.getByLabel("Amount").fill("1,000");
         button(page, "Review").click();
         assertThat(page.getByText("This can mean thousands or decimals")).isVisible();
-        page.getByLabel("Amount").fill("1.125");
+        page.getByLabel("Amount").fill("25.000");
         button(page, "Review").click();
-        assertThat(page.getByText("Write 1125 or 1.1250.")).isVisible();
-        page.getByLabel("Amount").fill("11");
+        assertThat(page.getByText("Write 25000 or 25.")).isVisible();
+        page.getByLabel("Amount").fill("11.125");
         button(page, "Review").click();
         assertThat(page.getByText("more than the account has: 10 RNS")).isVisible();
         page.getByLabel("Amount").fill("１，００００００１");

@@ -111,7 +111,7 @@ class WalletPageIT {
         button(page, "Review").click();
         button(page, "Send now").click();
         Locator state = page.locator("h1 .chip");
-        assertThat(state).hasText("pending");
+        assertThat(state).hasText("submitted");
         Await.until(
                 node + " has heard of the payment",
                 BOUND,

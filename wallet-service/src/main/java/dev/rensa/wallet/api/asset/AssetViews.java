@@ -35,7 +35,11 @@ public final class AssetViews {
             @Nullable String reasonCode,
             @Nullable String reason,
             @Nullable String shop,
-            @Nullable String sale) {}
+            @Nullable String sale,
+            @Schema(examples = "sale") String shownAs,
+            String shownMemo,
+            @Nullable String earnedAt,
+            boolean secondary) {}
 
     /** An amount with one last day. */
     @JsonInclude(JsonInclude.Include.NON_NULL)

@@ -1,5 +1,6 @@
 package dev.rensa.wallet.api.asset;
 
+import dev.rensa.protocol.address.Address;
 import dev.rensa.protocol.api.asset.OperationView;
 import dev.rensa.protocol.asset.AssetDefinition;
 import dev.rensa.protocol.asset.AssetId;
@@ -10,6 +11,8 @@ import dev.rensa.protocol.transaction.AssetOperation;
 import dev.rensa.protocol.transaction.AssetOperation.Issue;
 import dev.rensa.protocol.transaction.AssetOperation.Movement;
 import dev.rensa.protocol.transaction.AssetOperation.Revoke;
+import dev.rensa.protocol.transaction.OperationLabel;
+import dev.rensa.protocol.transaction.ShopMark;
 import dev.rensa.wallet.asset.Obstacle;
 import dev.rensa.wallet.asset.OperationList;
 import dev.rensa.wallet.asset.Placeholders;
@@ -96,7 +99,9 @@ public final class OperationPresenter {
 
     private AssetViews.WalletOperationView view(
             AssetOperation requested, List<AssetOperation> parts, AssetDefinition definition, Remark remark) {
-        OperationView plain = OperationView.of(parts.isEmpty() ? requested : parts.getFirst(), prefix);
+        AssetOperation first = parts.isEmpty() ? requested : parts.getFirst();
+        OperationView plain = OperationView.of(first, prefix);
+        OperationLabel label = OperationLabel.of(first);
         List<AssetViews.WalletLotView> lots = parts.stream()
                 .filter(Movement.class::isInstance)
                 .map(Movement.class::cast)
@@ -130,7 +135,13 @@ public final class OperationPresenter {
                 remark.code(),
                 remark.detail(),
                 plain.shop(),
-                plain.sale());
+                plain.sale(),
+                label.name(),
+                label.memo(),
+                ShopMark.in(first)
+                        .map(mark -> new Address(prefix, mark.shop()).toString())
+                        .orElse(null),
+                label.secondary());
     }
 
     /** A reclaim of everything has the amount of its lots. */

@@ -4,6 +4,7 @@ import dev.rensa.protocol.asset.AssetDefinition;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.crypto.TransactionId;
 import dev.rensa.protocol.money.Amount;
+import dev.rensa.protocol.transaction.OperationLabel;
 import dev.rensa.service.books.BookPeriod;
 import dev.rensa.service.books.CsvTable;
 import dev.rensa.wallet.api.common.Presenter;
@@ -150,7 +151,8 @@ final class BookPresenter {
                 posting.memo(),
                 posting.book().lastDay().toText(),
                 row.height(),
-                transaction == null ? null : transaction.toHex());
+                transaction == null ? null : transaction.toHex(),
+                OperationLabel.of(posting.kind().code(), posting.memo()).memo());
     }
 
     private BookViews.BookAmountView amount(long amount) {

@@ -72,5 +72,6 @@ public final class BookViews {
             String memo,
             @Nullable String lastDay,
             @Nullable Long height,
-            @Nullable String transactionId) {}
+            @Nullable String transactionId,
+            String shownMemo) {}
 }

@@ -33,7 +33,7 @@ public class FeeResource {
 
     record FeeRateView(String urgency, long feePerKib, long expectedMillis) {}
 
-    record FeeRateList(long minimumFee, int transferBytes, List<FeeRateView> rates) {}
+    record FeeRateList(long minimumFee, int transferBytes, List<FeeRateView> rates, long spacingMillis) {}
 
     @GET
     @RolesAllowed("reader")
@@ -51,7 +51,8 @@ public class FeeResource {
                 current.estimates().stream()
                         .map(estimate -> new FeeRateView(
                                 estimate.urgency(), estimate.feePerKib(), blocks(estimate, current) * spacingMillis))
-                        .toList());
+                        .toList(),
+                spacingMillis);
     }
 
     /** A rate that also meets a higher urgency is mined as fast as that one. */

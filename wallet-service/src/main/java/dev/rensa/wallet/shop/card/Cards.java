@@ -81,8 +81,8 @@ public final class Cards {
             guesses.count(caller, clock.millis());
             throw new ProblemException(
                     WalletProblem.UNKNOWN_CARD,
-                    "this card is not known here. Another company's card works only at that company's wallet"
-                            + " service: ask it for a till's key (docs/shop/partners.md)");
+                    "this card is not known here. Check its number."
+                            + " Another company's card needs a till that is connected to that company");
         }
         return valid(card);
     }

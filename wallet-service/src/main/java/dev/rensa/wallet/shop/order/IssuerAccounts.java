@@ -27,6 +27,6 @@ public final class IssuerAccounts {
                         "only the issuer of " + assets.definition(asset).symbol()
                                 + " can do this, and this wallet service does not have its key. A partner's till uses"
                                 + " the issuer's wallet service:"
-                                + " ask the issuer for a till's key (docs/shop/partners.md)"));
+                                + " ask the issuer for a till's key"));
     }
 }

@@ -1,6 +1,6 @@
 // The part of a wallet's limits that concerns assets.
 import { copy, say, setText } from "../dom.js";
-import { coins, exact, parseQuantity, typed } from "../money.js";
+import { coins, exact, parseQuantity } from "../money.js";
 import { loadAssets, loadHoldings } from "./catalog.js";
 import { unreadable } from "./order.js";
 
@@ -47,7 +47,7 @@ function makeRow(entry, withoutApprovals) {
   const row = { ...copy("item-asset-limits"), entry };
   setText(row.symbol, entry.symbol);
   row.remove.setAttribute("aria-label", `${say("remove")}: ${entry.symbol}`);
-  LIMITS.forEach((limit) => (row[limit].value = entry[limit] ? typed(exact(entry[limit])) : ""));
+  LIMITS.forEach((limit) => (row[limit].value = entry[limit] ? coins(exact(entry[limit])) : ""));
   row.approvalAbove.disabled = withoutApprovals && !entry.approvalAbove;
   return row;
 }

@@ -24,13 +24,26 @@ const WORDS = {
   appoint: ["didAppoint", "toAppoint"],
 };
 
+/** The words for the points that a sale gives, by the API's `shownAs`: for the issuer, and for the customer. */
+const EARNINGS = {
+  earning: { did: "didEarning", got: "gotEarning", sign: 1 },
+  "take-back": { did: "didTakeBack", got: "gotTakeBack", sign: -1 },
+};
+
 /** The same operations, marked as not carried out. */
 export function asRequested(operations) {
   return operations.map((operation) => ({ ...operation, requested: true }));
 }
 
 /** What an operation does, and its sign for the reader's balance: 1, -1, or 0 if that does not change. */
-function read({ kind, holder, recipient, shop, symbol, day, requested }, received) {
+function read({ kind, shownAs, holder, recipient, shop, earnedAt, symbol, day, requested }, received) {
+  const earning = !requested && EARNINGS[shownAs];
+  if (earning) {
+    return received ? [say(earning.got, partyOf(earnedAt ?? received.sender)), earning.sign] : [say(earning.did, partyOf(recipient ?? holder)), 0];
+  }
+  if (shownAs === "refund" && !recipient && !requested) {
+    return [say("rowRefund"), 0];
+  }
   if (received) {
     const sender = partyOf(received.sender);
     if (kind === "reclaim") {
@@ -53,21 +66,33 @@ function read({ kind, holder, recipient, shop, symbol, day, requested }, receive
   return [say(WORDS[kind][requested ? 1 : 0], ...values), spends ? -1 : 0];
 }
 
+/** The main operation first. That is one that moves an amount, because the amount stands beside its name. */
+function ranked(operations) {
+  const rank = ({ quantity, secondary }) => (quantity === undefined ? 2 : 0) + (secondary ? 1 : 0);
+  return [...operations].sort((a, b) => rank(a) - rank(b));
+}
+
+/** The memo of a sent or received payment, without the marks of sales and refunds. */
+export function memoOf({ memo, operations = [] }) {
+  const marked = ranked(operations).find((operation) => operation.shownMemo !== operation.memo);
+  return marked?.shownMemo ?? (memo || operations.find((operation) => operation.memo)?.memo);
+}
+
 function titleOf(operations, received) {
   const [before, last] = operations;
   if (operations.length === 2 && before.day < last.day && before.symbol === last.symbol && !last.requested) {
     return say("didCertify", last.symbol, say("period", dayText(plusDays(before.day, 1)), dayText(last.day)));
   }
-  // What moves an amount comes first, because the amount stands beside it.
-  const sorted = [...operations].sort((a, b) => (a.quantity === undefined) - (b.quantity === undefined));
-  const [first, ...others] = new Set(sorted.map((operation) => read(operation, received)[0]));
+  // A request counts all of its operations, because somebody may have to approve it.
+  const named = ranked(operations).filter(({ secondary, requested }, at) => at === 0 || requested || !secondary);
+  const [first, ...others] = new Set(named.map((operation) => read(operation, received)[0]));
   return others.length > 0 ? say("andMore", first, others.length) : (first ?? say("gapFiller"));
 }
 
 /** One { amount, symbol, plus } for each asset and direction. */
 export function sumsOf(operations, received) {
-  const moving = operations.filter(({ quantity }) => quantity !== undefined);
-  const groups = groupBy(moving, (operation) => `${operation.symbol} ${read(operation, received)[1]}`);
+  const moving = ranked(operations).filter(({ quantity }) => quantity !== undefined);
+  const groups = groupBy(moving, (operation) => `${operation.symbol} ${read(operation, received)[1]} ${operation.secondary}`);
   return Array.from(groups.values(), (group) => {
     const [, sign] = read(group[0], received);
     const amount = group.reduce((sum, { quantity }) => sum + exact(quantity), 0n);
@@ -111,7 +136,8 @@ export function fillOperations(list, operations, { received, memo } = {}) {
     setOptional(item.parties, !received && [operation.holder, operation.recipient].filter(Boolean).join("\n→ "));
     setText(item.amount, quantity !== undefined ? sentence(exact(quantity), symbol) : kind === "reclaim" ? say("allOf", symbol) : symbol);
     item.amount.href = `#${pathOf(symbol)}`;
-    setOptional(item.note, [...expiriesOf(operation), operation.memo !== memo && operation.memo].filter(Boolean).join(" · "));
+    const ownMemo = operation.requested ? operation.memo : (operation.shownMemo ?? operation.memo);
+    setOptional(item.note, [...expiriesOf(operation), ownMemo !== memo && ownMemo].filter(Boolean).join(" · "));
     item.reason.hidden = !operation.reasonCode;
     if (operation.reasonCode) {
       explainReason(item.reason, operation.reasonCode, operation.reason);

@@ -2,7 +2,7 @@
 import { get } from "../api.js";
 import { copy, say, setText } from "../dom.js";
 import { focusInvalid, forgiveEdits, judge, memoProblem, submits } from "../forms.js";
-import { sentence, typed, unitsToExact } from "../money.js";
+import { coins, sentence, unitsToExact } from "../money.js";
 import { labelOf, learnNames, nameOf, resolve } from "../names.js";
 import { offerRecipients, readRecipient } from "../recipients.js";
 import { loadAsset, loadAssets, loadHoldings, maySend } from "./catalog.js";
@@ -54,7 +54,7 @@ function addLine(form, definition) {
   line.amount.setAttribute("aria-describedby", `${id}-hint ${id}-error`);
   setText(line.symbol, `(${definition.symbol})`);
   line.all.addEventListener("click", () => {
-    line.amount.value = typed(availableOf(form, definition));
+    line.amount.value = coins(availableOf(form, definition));
     judge(line.amount, "");
   });
   form.lines.push(line);
