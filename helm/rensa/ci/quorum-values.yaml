@@ -1,5 +1,5 @@
 # A quorum network with four validators and one follower. ./rensa genesis creates such values and the Secrets.
-# Take the names of the Secrets from its secrets.yaml, and create the claims and the passphrase for the backups.
+# Take the names of the Secrets from its secrets.yaml, and create the PVCs and the passphrase for the backups.
 production: true
 genesis:
   existingConfigMap: points-genesis

@@ -298,7 +298,7 @@ groups:
           severity: critical
         annotations:
           summary: The wallet of {{ $labels.namespace }} and the chain disagree
-          description: The database or the chain went back, or another program pays with the wallet's keys.
+          description: The database or the ledger was rolled back, or another program pays with the wallet's keys.
           runbook: docs/operate/alerts.md#rensawalletdiverged
       - alert: RensaTransfersStuck
         expr: >-
@@ -349,7 +349,7 @@ groups:
   - name: rensa-storage
     rules:
       - alert: RensaDiskFilling
-        # The chart replaces this pattern with the names of its claims. Do the same if you use this file without it.
+        # The chart replaces this pattern with the names of its PVCs. Do the same if you use this file without it.
         expr: >-
           kubelet_volume_stats_available_bytes{persistentvolumeclaim=~"data-.*-node-[0-9]+|.*-wallet|.*-explorer"}
           / kubelet_volume_stats_capacity_bytes < 0.15
@@ -362,7 +362,7 @@ groups:
           description: A node with a full disk ends, and can start again only when there is space.
           runbook: docs/operate/alerts.md#rensadiskfilling
       - alert: RensaDiskFullSoon
-        # A volume that is less than half full may only be growing to its window of history. The claims of backups have
+        # A volume that is less than half full may only be growing to its window of history. The PVCs of backups have
         # figures only while a Job runs.
         expr: >-
           last_over_time(kubelet_volume_stats_available_bytes{persistentvolumeclaim=~"data-.*-node-[0-9]+|.*-wallet|.*-explorer"}[2h])

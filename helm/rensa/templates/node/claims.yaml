@@ -11,7 +11,7 @@ StatefulSet creates a lost one again without the resource policy. The import cre
 {{- $present := toString .spec.resources.requests.storage }}
 {{- if lt (include "rensa.bytes" $present | int64) (include "rensa.bytes" $size | int64) }}
 {{- $patch := dict "spec" (dict "resources" (dict "requests" (dict "storage" $size))) }}
-{{- fail (printf "The claim %s has %s, but node.history.allBlocksSize is %s. Run the following, which keeps its data, and repeat this command. If the pod has lost its blocks, import the backup instead (docs/operate/restore.md).\nkubectl --namespace %s patch pvc %[1]s --patch '%[5]s'" $name $present $size $.Release.Namespace (toJson $patch)) }}
+{{- fail (printf "The PersistentVolumeClaim %s has %s, but node.history.allBlocksSize is %s. Run the following, which keeps its data, and repeat this command. If the pod has lost its blocks, import the backup instead (docs/operate/restore.md).\nkubectl --namespace %s patch pvc %[1]s --patch '%[5]s'" $name $present $size $.Release.Namespace (toJson $patch)) }}
 {{- end }}
 {{- else }}
 ---
@@ -32,7 +32,7 @@ StatefulSet creates a lost one again without the resource policy. The import cre
 ---
 {{ include "rensa.nodeClaim" (dict "root" $ "pod" $pod "persistence" (dict "size" .spec.resources.requests.storage "storageClass" $class)) }}
 {{- else if ne (dig "metadata" "annotations" "helm.sh/resource-policy" "" .) "keep" }}
-{{- fail (printf "This upgrade would delete the claim %s and its blocks. Run the following, which keeps it, and repeat this command.\nkubectl --namespace %s annotate pvc %[1]s helm.sh/resource-policy=keep --overwrite" $name $.Release.Namespace) }}
+{{- fail (printf "This upgrade would delete the PersistentVolumeClaim %s and its blocks. Run the following, which keeps it, and repeat this command.\nkubectl --namespace %s annotate pvc %[1]s helm.sh/resource-policy=keep --overwrite" $name $.Release.Namespace) }}
 {{- end }}
 {{- end }}
 {{- end }}

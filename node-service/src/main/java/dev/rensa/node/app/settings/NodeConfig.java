@@ -311,7 +311,7 @@ public interface NodeConfig {
         boolean enabled();
 
         /**
-         * {@code continuous} always mines. {@code on-demand} mines only when transactions wait or the heartbeat is due,
+         * {@code continuous} always mines. {@code on-demand} mines only for pending transactions or a due heartbeat,
          * and {@code manual} only for {@code POST /mine}.
          */
         @WithDefault("continuous")
@@ -332,11 +332,11 @@ public interface NodeConfig {
     /** Bounds of the mempool. */
     interface MempoolSettings {
 
-        /** Maximum size of all waiting transactions together. */
+        /** Maximum size of all pending and queued transactions together. */
         @WithDefault("67108864")
         long maxBytes();
 
-        /** Maximum number of waiting transactions of one sender. */
+        /** Maximum number of pending and queued transactions of one sender. */
         @WithDefault("20000")
         int maxPerSender();
 
