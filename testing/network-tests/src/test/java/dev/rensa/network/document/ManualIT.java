@@ -20,7 +20,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Runs the commands of the README and of the guides for applications, with curl, jq and Python. The tests share the
+ * Runs the commands of the README and of the guides, with curl, jq, OpenSSL and Python. The tests share the
  * network that those commands start. Their order matters, because the guides create an API key, and the README's last
  * sections delete the network.
  */
@@ -30,6 +30,7 @@ class ManualIT {
     private static final int PORT_OFFSET = LocalPorts.freeOffset();
     private static final String MINERS = "\n## Three miners";
     private static final Pattern JAVA = Pattern.compile("(?s)```java\\n(.*?)```");
+    private static final Pattern SERVICE_PORT = Pattern.compile("(?<=:)(8070|8081|8090|9001)\\b");
     private static final Duration TIME_FOR_THE_GUIDES = Duration.ofMinutes(10);
 
     /** Later pages use the wallets and variables of earlier ones. */
@@ -41,7 +42,29 @@ class ManualIT {
             "build/statements.md",
             "build/access.md",
             "build/assets.md",
-            "build/client.md");
+            "build/client.md",
+            "operate/local-network.md",
+            "operate/alerts.md",
+            "operate/node.md",
+            "operate/wallet.md",
+            "operate/explorer.md",
+            "operate/monitoring.md",
+            "operate/troubleshooting.md",
+            "operate/upgrades.md",
+            "operate/backup.md",
+            "operate/quorum.md");
+
+    /** Causes what the page on standstills shows. The status of such a network is a failure, which must not count. */
+    private static final String STANDSTILL = """
+        ```sh
+        ./rensa kill node-3
+        ./rensa kill node-4
+        ./rensa pay 1 --from payer --to payee --no-wait
+        trap - ERR
+        SECONDS=0
+        until ./rensa status | grep 'node-1, node-2:.*validators-missing' || [ $SECONDS -gt %d ]; do :; done
+        ```
+        """.formatted(Patience.BOUND.toSeconds());
 
     @TempDir
     static Path home;
@@ -72,6 +95,7 @@ class ManualIT {
         for (String page : GUIDES) {
             pages.append(Tutorial.read(page).text());
         }
+        pages.append(STANDSTILL).append(Tutorial.read("operate/standstills.md").text());
         Files.writeString(
                 work.resolve("Pay.java"),
                 JAVA.matcher(pages).results().findFirst().orElseThrow().group(1));
@@ -100,7 +124,10 @@ class ManualIT {
     /** Standard error is not compared, because progress and retries depend on the speed of the machine. */
     private void play(String text) throws IOException {
         Path errors = Files.createFile(work.resolve("errors.log"));
-        String onFreePorts = text.replace(":8090", ":" + (8090 + PORT_OFFSET))
+        String onFreePorts = SERVICE_PORT
+                .matcher(text)
+                .replaceAll(port -> String.valueOf(Integer.parseInt(port.group()) + PORT_OFFSET))
+                .replace("~/", "./")
                 .replace("PORT=8099", "PORT=" + LocalPorts.free(1).getFirst())
                 .replace("./rensa up", "./rensa up --no-build --port-offset " + PORT_OFFSET);
         try {
