@@ -137,7 +137,7 @@ final class NodeGauges {
         gauge(
                 "rensa.mempool.bytes",
                 "bytes",
-                "Size of all waiting transactions",
+                "Size of all pending transactions",
                 () -> mempool.view().bytes());
         gauge("rensa.mempool.limit", "bytes", "The setting rensa.mempool.max-bytes", mempool.limits()::maxBytes);
         gauge(
