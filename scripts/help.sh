@@ -63,6 +63,7 @@ Usage: ./rensa images [options] [node] [wallet] [explorer]
 
 Builds container images with docker or podman.
 They get an AOT cache, which shortens their start, unless you name services or settings.
+The variable RENSA_TAG sets their tag.
 
   --own-base                  use this machine's JDK and libraries as their base, which needs no registry
   --aot                       build all three images, and fail if the cache cannot be recorded

@@ -110,7 +110,7 @@ public final class ServiceRoute {
                 Stream.iterate(failure, Objects::nonNull, Throwable::getCause).toList();
         if (causes.stream().anyMatch(CertPathBuilderException.class::isInstance)) {
             return Optional.of("The certificate of " + url.host() + " is from an unknown authority. Put the path of"
-                    + " that authority's PEM file into SSL_CERT_FILE.");
+                    + " that authority's PEM file into SSL_CERT_FILE or CURL_CA_BUNDLE.");
         }
         Optional<Throwable> refused =
                 causes.stream().filter(CertificateException.class::isInstance).findFirst();

@@ -79,10 +79,11 @@ final class NetworkFolder {
         folder.write(VALUES, values(genesis, hash, source, secrets.map(it -> it.values(name))), "values for the chart");
         secrets.ifPresent(it -> folder.writeSecret(
                 SECRETS, it.manifests(name), "the validators' keys and other secrets, for Kubernetes; keep it secret"));
-        words.ifPresent(it -> folder.writeSecret(
-                WORDS,
-                it.words() + "\n",
-                "recovery words of the account that owns all coins; import them in the wallet, then delete the file"));
+        words.ifPresent(
+                it -> folder.writeSecret(
+                        WORDS,
+                        it.words() + "\n",
+                        "recovery words of the account that owns all coins; import them in the wallet, then store the file offline"));
 
         List<String> lines = new ArrayList<>();
         folder.describe().forEach(line -> lines.add("  " + line));

@@ -66,7 +66,7 @@ final class OwnerKeyCommand implements Callable<Integer> {
         folder.writeSecret(
                 NetworkFolder.WORDS,
                 words.words() + "\n",
-                "recovery words of the account; import them in your wallet when it runs, then delete the file");
+                "recovery words of the account; import them in your wallet when it runs, then store the file offline");
         folder.write(ADDRESS, address + "\n", "the address");
 
         PrintWriter out = Objects.requireNonNull(spec).commandLine().getOut();
