@@ -293,7 +293,7 @@ public final class StatementCommand {
                 .row("", "opening", "", Display.number(report.opening().value()));
         rows.forEach(row -> table.row(
                 Display.time(row.time(), place),
-                row.kind(),
+                OperationLabel.of(row.kind(), row.memo()).name(),
                 Display.signed(row.change().value()),
                 Display.number(row.balance().value()),
                 row.counterparty().map(names::nameOf).orElse(""),

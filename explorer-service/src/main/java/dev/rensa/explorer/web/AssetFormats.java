@@ -118,8 +118,8 @@ final class AssetFormats {
         return OperationLabel.of(operation.kind(), operation.memo());
     }
 
-    static String shownMemo(StatementRowInfo row) {
-        return OperationLabel.of(row.kind(), row.memo()).memo();
+    static OperationLabel label(StatementRowInfo row) {
+        return OperationLabel.of(row.kind(), row.memo());
     }
 
     /** An amount in the asset of an operation. */

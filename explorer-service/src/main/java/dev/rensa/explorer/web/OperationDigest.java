@@ -2,7 +2,9 @@ package dev.rensa.explorer.web;
 
 import dev.rensa.explorer.api.view.OperationInfo;
 import dev.rensa.explorer.api.view.TransactionInfo;
+import dev.rensa.protocol.transaction.OperationLabel;
 import java.math.BigInteger;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,15 +27,17 @@ public record OperationDigest(@Nullable OperationInfo first, long more, List<Sum
     /** An amount for people, and the name of its asset. */
     public record Sum(String amount, String symbol) {}
 
-    /** Secondary operations, such as the clearing of expired lots, are shown only if there are no others. */
+    /** Wallets add operations that clear expired lots. They are shown only if there are no others. */
     static OperationDigest of(TransactionInfo transaction, Predicate<OperationInfo> wanted) {
         List<OperationInfo> all =
                 Objects.requireNonNullElse(transaction.operations(), List.<OperationInfo>of()).stream()
                         .filter(wanted)
                         .toList();
-        List<OperationInfo> shown = prefer(
-                prefer(all, it -> !it.kind().equals("clear")),
-                it -> !AssetFormats.label(it).secondary());
+        List<OperationInfo> others = all.stream()
+                .filter(it -> !it.kind().equals("clear") && !isPartOfRefund(it, all))
+                .sorted(Comparator.comparing(it -> AssetFormats.label(it).secondary()))
+                .toList();
+        List<OperationInfo> shown = others.isEmpty() ? all : others;
         if (shown.isEmpty()) {
             return new OperationDigest(null, 0, List.of(), "");
         }
@@ -47,9 +51,15 @@ public record OperationDigest(@Nullable OperationInfo first, long more, List<Sum
                 AssetFormats.label(first).memo());
     }
 
-    private static List<OperationInfo> prefer(List<OperationInfo> all, Predicate<OperationInfo> preferred) {
-        List<OperationInfo> some = all.stream().filter(preferred).toList();
-        return some.isEmpty() ? all : some;
+    /** The signer chooses the memo, so a label alone must not hide an operation. */
+    private static boolean isPartOfRefund(OperationInfo operation, List<OperationInfo> all) {
+        OperationLabel label = AssetFormats.label(operation);
+        return label.name().equals("take-back")
+                && all.stream()
+                        .anyMatch(it -> it.kind().equals("refund")
+                                && it.asset().equals(operation.asset())
+                                && Objects.equals(it.recipient(), operation.holder())
+                                && AssetFormats.label(it).memo().equals(label.memo()));
     }
 
     private static boolean isAlike(OperationInfo one, OperationInfo other) {

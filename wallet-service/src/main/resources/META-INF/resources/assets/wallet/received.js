@@ -1,6 +1,6 @@
 // One payment that came in: from whom, in which block, and how sure it is.
 import { get } from "./api.js";
-import { fillOperations, memoOf, sumsOf } from "./asset/operations.js";
+import { fillOperations, fullMemoFacts, memoOf, sumsOf } from "./asset/operations.js";
 import { copy, say, setOptional, setText, timeText } from "./dom.js";
 import { linkReceived } from "./explorer.js";
 import { fillAddress, fillBlock, fillCode, fillFacts } from "./facts.js";
@@ -101,5 +101,5 @@ function facts(payment, wallet) {
   if (payment.kind !== "reward") {
     all.push([say("transactionId"), (element) => fillCode(element, payment.transactionId ?? payment.id)]);
   }
-  return all;
+  return [...all, ...fullMemoFacts(payment)];
 }

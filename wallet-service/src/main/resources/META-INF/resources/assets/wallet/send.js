@@ -81,10 +81,18 @@ function showCost(form) {
   setText(parts.costTime, time(fee));
   setText(parts.costTotal, text(mon === null || fee === null ? null : mon + fee));
   parts.ownFee.hidden = parts.form.elements.urgency.value !== "own";
-  parts.speeds.hidden = parts.ownFee.hidden && !(fees && hasSpeeds(fees, parts.memo.value));
-  parts.feeRow.hidden = parts.totalRow.hidden = parts.speeds.hidden && fee === 0n;
+  showSpeeds(form, fee);
   parts.all.disabled = !known;
   parts.review.disabled = !fees;
+}
+
+/** Speeds of the same price become one choice beside the custom fee. A free payment needs no choice. */
+function showSpeeds({ parts, fees }, fee) {
+  const differ = Boolean(fees) && hasSpeeds(fees, parts.memo.value);
+  for (const urgency of ["next", "relaxed"]) {
+    parts[urgency].closest("label").hidden = !differ && parts.form.elements.urgency.value !== urgency;
+  }
+  parts.speeds.hidden = parts.feeRow.hidden = parts.totalRow.hidden = !differ && !fee && parts.ownFee.hidden;
 }
 
 /** Checks the form, asks for confirmation, and pays exactly the fee that was shown. */

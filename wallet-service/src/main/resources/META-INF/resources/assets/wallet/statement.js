@@ -16,7 +16,8 @@ const KINDS = {
   reward: "rowReward",
   issue: "rowIssue",
   transfer: "rowTransfer",
-  redeem: "rowRedeem",
+  sale: "rowRedeem",
+  "take-back": "rowTakeBack",
   reclaim: "rowReclaim",
   refund: "rowRefund",
   revoke: "rowRevoke",
@@ -79,7 +80,7 @@ async function showPage(parts, path, shown) {
   parts.unsettled.hidden = page.settled;
   fillList(parts.rows, [...shown.rows.entries()], ([at]) => at, () => copy("item-statement-row"), (item, [, row]) => {
     setTime(item.time, row.atMillis, false);
-    setText(item.what, [say(KINDS[row.kind]), row.counterparty && partyOf(row.counterparty)].filter(Boolean).join(" · "));
+    setText(item.what, [say(KINDS[row.shownAs] ?? KINDS[row.kind]), row.counterparty && partyOf(row.counterparty)].filter(Boolean).join(" · "));
     setOptional(item.memo, row.shownMemo);
     show(item.amount, exact(row.quantity), "", "+");
     item.amount.classList.toggle("in", exact(row.quantity) > 0n);

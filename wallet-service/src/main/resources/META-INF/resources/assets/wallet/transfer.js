@@ -1,6 +1,6 @@
 // One payment: how far it is, what it is, and the log that tells how it came there.
 import { call, explain, explainReason, get, post, saveAnswer } from "./api.js";
-import { asRequested, fillOperations, memoOf, sizesOf } from "./asset/operations.js";
+import { asRequested, fillOperations, fullMemoFacts, memoOf, sizesOf } from "./asset/operations.js";
 import { announce, ask, clockText, copy, fillList, once, say, setText, setTime, timeText } from "./dom.js";
 import { linkTransfer } from "./explorer.js";
 import { fillAddress, fillBlock, fillCode, fillFacts } from "./facts.js";
@@ -144,7 +144,7 @@ function facts(transfer) {
     all.push([say("deadline"), text(timeText(transfer.validUntilMillis))]);
   }
   all.push([say("asked"), text(timeText(transfer.createdAtMillis))]);
-  return all;
+  return [...all, ...fullMemoFacts(transfer)];
 }
 
 function raiseFee(transfer, refresh) {

@@ -70,11 +70,7 @@ class SendPageTest extends PageTestBase {
                 {"urgency":"next","feePerKib":0,"expectedMillis":5000},
                 {"urgency":"soon","feePerKib":0,"expectedMillis":5000},
                 {"urgency":"relaxed","feePerKib":0,"expectedMillis":5000}]}""";
-        page.route(
-                "**/fees",
-                route -> route.fulfill(new Route.FulfillOptions()
-                        .setContentType("application/json")
-                        .setBody(free)));
+        answerFees(page, free);
         page.navigate("/#/new");
 
         page.locator("#wallet-label").fill("Second try");
@@ -87,5 +83,19 @@ class SendPageTest extends PageTestBase {
         assertThat(page.getByLabel("Fast")).isHidden();
         assertThat(page.locator(".cost .total")).isHidden();
         assertThat(button(page, "Faucet")).isHidden();
+
+        answerFees(page, free.replace("Fee\":0", "Fee\":100"));
+        page.reload();
+
+        assertThat(page.locator("[name=urgency][value=own]")).isVisible();
+        assertThat(page.getByLabel("Fast")).isHidden();
+    }
+
+    private static void answerFees(Page page, String fees) {
+        page.route(
+                "**/fees",
+                route -> route.fulfill(new Route.FulfillOptions()
+                        .setContentType("application/json")
+                        .setBody(fees)));
     }
 }

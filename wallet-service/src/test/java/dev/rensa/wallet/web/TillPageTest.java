@@ -429,8 +429,11 @@ class TillPageTest extends PageTestBase {
         Locator history = office.locator(".rows[data-part=history]");
 
         assertThat(history).containsText("refund of a sale at " + points + " bakery");
-        assertThat(history).containsText("earning at " + points + " bakery");
+        assertThat(history).containsText("earning at " + points + " bakery (by Café");
         assertThat(history).not().containsText(Pattern.compile("shop:|[0-9a-f]{32}|1 more"));
+
+        history.getByText("refund of a sale").first().click();
+        assertThat(office.locator("main")).containsText(Pattern.compile("Full memo.* shop:"));
     }
 
     private void closesTheDay() {

@@ -135,8 +135,8 @@ public class Search {
         });
         ledger.byMemo(query, MAX_RESULTS).forEach(matches::add);
         ledger.byName(term).forEach(matches::add);
+        LedgerSearch.byMemo(query, nodes.pendingTransactionsOrEmpty()).forEach(matches::add);
         if (matches.isEmpty()) {
-            LedgerSearch.byMemo(query, nodes.pendingTransactionsOrEmpty()).forEach(matches::add);
             ledger.byMemoPrefix(query, MAX_RESULTS).forEach(matches::add);
         }
         return matches;

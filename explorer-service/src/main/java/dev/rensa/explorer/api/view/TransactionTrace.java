@@ -41,13 +41,19 @@ public record TransactionTrace(
         return Stream.ofNullable(replacement).toList();
     }
 
-    /** Whether its replacement only uses up the nonce. */
-    public boolean cancelled() {
+    /** Whether its replacement pays nothing to another account. */
+    public boolean replacementPaysNobody() {
         if (replacement == null) {
             return false;
         }
+        String sender = replacement.sender();
         List<OperationInfo> operations = replacement.operations();
-        return operations == null ? replacement.recipient().equals(replacement.sender()) : operations.isEmpty();
+        return operations == null
+                ? replacement.recipient().equals(sender)
+                : operations.stream()
+                        .noneMatch(it -> it.amount() != null
+                                && it.recipient() != null
+                                && !it.recipient().equals(sender));
     }
 
     /** Whether it is on the best chain, and was never seen in another block. */

@@ -140,6 +140,7 @@ final class BookPresenter {
         Posting posting = row.posting();
         PublicKey other = posting.counterparty();
         TransactionId transaction = posting.transaction();
+        OperationLabel label = OperationLabel.of(posting.kind().code(), posting.memo());
         return new BookViews.StatementRowView(
                 row.atMillis(),
                 posting.kind().code(),
@@ -152,7 +153,8 @@ final class BookPresenter {
                 posting.book().lastDay().toText(),
                 row.height(),
                 transaction == null ? null : transaction.toHex(),
-                OperationLabel.of(posting.kind().code(), posting.memo()).memo());
+                label.name(),
+                label.memo());
     }
 
     private BookViews.BookAmountView amount(long amount) {

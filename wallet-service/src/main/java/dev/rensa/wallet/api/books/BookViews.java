@@ -73,5 +73,6 @@ public final class BookViews {
             @Nullable String lastDay,
             @Nullable Long height,
             @Nullable String transactionId,
+            String shownAs,
             String shownMemo) {}
 }

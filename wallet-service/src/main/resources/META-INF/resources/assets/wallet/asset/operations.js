@@ -35,11 +35,17 @@ export function asRequested(operations) {
   return operations.map((operation) => ({ ...operation, requested: true }));
 }
 
+/** An issuer can name any shop, so the words also name the issuer who signed. */
+function atShop(key, shop, { sender }) {
+  const words = say(key, partyOf(shop ?? sender));
+  return shop && shop !== sender ? say("signedBy", words, partyOf(sender)) : words;
+}
+
 /** What an operation does, and its sign for the reader's balance: 1, -1, or 0 if that does not change. */
 function read({ kind, shownAs, holder, recipient, shop, earnedAt, symbol, day, requested }, received) {
   const earning = !requested && EARNINGS[shownAs];
   if (earning) {
-    return received ? [say(earning.got, partyOf(earnedAt ?? received.sender)), earning.sign] : [say(earning.did, partyOf(recipient ?? holder)), 0];
+    return received ? [atShop(earning.got, earnedAt, received), earning.sign] : [say(earning.did, partyOf(recipient ?? holder)), 0];
   }
   if (shownAs === "refund" && !recipient && !requested) {
     return [say("rowRefund"), 0];
@@ -50,7 +56,7 @@ function read({ kind, shownAs, holder, recipient, shop, earnedAt, symbol, day, r
       return holder === received.recipient ? [say("gotReclaimed", sender), -1] : [say("gotMoved", partyOf(holder)), 1];
     }
     if (kind === "refund") {
-      return recipient === received.recipient ? [say("gotRefund", partyOf(shop)), 1] : [say("didRefund", partyOf(recipient)), 0];
+      return recipient === received.recipient ? [atShop("gotRefund", shop, received), 1] : [say("didRefund", partyOf(recipient)), 0];
     }
     if (kind === "revoke") {
       return [say("gotRevoked", sender), -1];
@@ -78,13 +84,24 @@ export function memoOf({ memo, operations = [] }) {
   return marked?.shownMemo ?? (memo || operations.find((operation) => operation.memo)?.memo);
 }
 
+/** The rows of a payment's details for the memos that are shown shorter than they were signed. */
+export function fullMemoFacts({ operations = [] }) {
+  const memos = new Set(operations.filter(({ memo, shownMemo }) => memo !== shownMemo).map(({ memo }) => memo));
+  return memos.size > 0 ? [[say("fullMemo"), (element) => setText(element, [...memos].join(" · "))]] : [];
+}
+
+function isPartOfRefund({ shownAs, shownMemo, asset, holder }, operations) {
+  const isItsRefund = (other) => other.kind === "refund" && other.asset === asset && other.recipient === holder && other.shownMemo === shownMemo;
+  return shownAs === "take-back" && operations.some(isItsRefund);
+}
+
 function titleOf(operations, received) {
   const [before, last] = operations;
   if (operations.length === 2 && before.day < last.day && before.symbol === last.symbol && !last.requested) {
     return say("didCertify", last.symbol, say("period", dayText(plusDays(before.day, 1)), dayText(last.day)));
   }
   // A request counts all of its operations, because somebody may have to approve it.
-  const named = ranked(operations).filter(({ secondary, requested }, at) => at === 0 || requested || !secondary);
+  const named = ranked(operations).filter((operation) => operation.requested || !isPartOfRefund(operation, operations));
   const [first, ...others] = new Set(named.map((operation) => read(operation, received)[0]));
   return others.length > 0 ? say("andMore", first, others.length) : (first ?? say("gapFiller"));
 }
