@@ -41,7 +41,7 @@ test_quick() {
     done
     if [ ${#arguments[@]} = $# ]; then
         test_prepare
-        test_run '' -Dunchecked verify "$(test_exclusions quick)" "$@"
+        test_run '' -Dunchecked -Dquarkus.package.jar.compress=false verify "$(test_exclusions quick)" "$@"
     else
         test_tier with-ci "$TEST_CI_PERCENT" ${arguments[@]+"${arguments[@]}"}
     fi
