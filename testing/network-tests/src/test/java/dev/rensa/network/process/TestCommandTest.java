@@ -18,7 +18,7 @@ class TestCommandTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            --seed 7                          | -Dseed=7 -Dunchecked verify
+            --seed 7                          | -Dseed=7 -Dunchecked -Dquarkus.package.jar.compress=false verify
             --strict --with-ci --seed 7       | -Dseed=7 -Dsimulation.percent=15 -Dunchecked -Pbenchmarks,with-ci verify
             all                               | -Dsimulation.percent=100 -Pbenchmarks,all verify
             rest --seed 7                     | -Dseed=7 -Dsimulation.percent=100 -Pbenchmarks,rest verify

@@ -70,6 +70,9 @@ class ReleasedFormsTest {
             "request_hash",
             "mark",
             "raw");
+    /** The fields that later releases have added to an operation. */
+    private static final List<String> LATER_FIELDS = List.of("shownAs", "shownMemo", "earnedAt", "secondary");
+
     private static final PublicKey HOLDER = PublicKey.fromHex("11".repeat(32));
     private static final PublicKey SHOP = PublicKey.fromHex("22".repeat(32));
     private static final String ACTOR = "key:till";
@@ -288,6 +291,7 @@ class ReleasedFormsTest {
                                 transfer.id().value()));
             }
             ObjectNode view = json.valueToTree(presenter.transfer(bench.current(transfer), null));
+            view.path("operations").forEach(operation -> ((ObjectNode) operation).remove(LATER_FIELDS));
             forms.add(name + " view: " + json.writeValueAsString(view.remove(List.of("id", "network", "block"))));
         }
     }
