@@ -221,7 +221,8 @@ public final class JdbcArchive implements Archive {
         if (sql.number(count) > 0) {
             throw new BackupException(
                     WalletProblem.WALLET_NOT_EMPTY,
-                    "this wallet has " + what + " already: restore the backup into a wallet with a new database");
+                    "this wallet has " + what
+                            + " already: restore the backup into a wallet with a new database, as docs/operate/restore.md describes");
         }
     }
 
