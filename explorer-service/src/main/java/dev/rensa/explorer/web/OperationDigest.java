@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param first the operation that the row describes; absent if there is none
  * @param more operations that differ from it in more than their lots
- * @param sums what the operations move, for at most two assets
+ * @param sums what the operations move, for at most two assets, and then what a refund takes back
  */
 public record OperationDigest(@Nullable OperationInfo first, long more, List<Sum> sums, String memo) {
 
@@ -47,8 +48,13 @@ public record OperationDigest(@Nullable OperationInfo first, long more, List<Sum
         return new OperationDigest(
                 first,
                 shown.stream().filter(it -> !isAlike(it, first)).count(),
-                sums(shown),
+                Stream.concat(sums(shown).stream(), takenBack(all)).toList(),
                 AssetFormats.label(first).memo());
+    }
+
+    private static Stream<Sum> takenBack(List<OperationInfo> all) {
+        return sums(all.stream().filter(it -> isPartOfRefund(it, all)).toList()).stream()
+                .map(sum -> new Sum("−" + sum.amount(), sum.symbol()));
     }
 
     /** The signer chooses the memo, so a label alone must not hide an operation. */

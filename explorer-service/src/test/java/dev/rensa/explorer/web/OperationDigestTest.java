@@ -17,7 +17,11 @@ class OperationDigestTest {
     @Test
     void shouldShowARefundAndItsTakeBackAsOne() {
         assertThat(AssetFormats.digest(with(operation("revoke", "customer", null, 5L, MARKED), REFUND)))
-                .isEqualTo(new OperationDigest(REFUND, 0, List.of(new OperationDigest.Sum("120", "POINT")), "4712"));
+                .isEqualTo(new OperationDigest(
+                        REFUND,
+                        0,
+                        List.of(new OperationDigest.Sum("120", "POINT"), new OperationDigest.Sum("−5", "POINT")),
+                        "4712"));
     }
 
     @Test

@@ -135,7 +135,10 @@ public class Search {
         });
         ledger.byMemo(query, MAX_RESULTS).forEach(matches::add);
         ledger.byName(term).forEach(matches::add);
-        LedgerSearch.byMemo(query, nodes.pendingTransactionsOrEmpty()).forEach(matches::add);
+        // Pending transactions come from a node, for which a found hash or address need not wait.
+        if (matches.isEmpty() || (fault.isPresent() && term.head().length() != HASH_DIGITS)) {
+            LedgerSearch.byMemo(query, nodes.pendingTransactionsOrEmpty()).forEach(matches::add);
+        }
         if (matches.isEmpty()) {
             ledger.byMemoPrefix(query, MAX_RESULTS).forEach(matches::add);
         }
