@@ -12,14 +12,14 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** All that a wallet service knows, in the form of {@code expected.json}. */
-final class WalletContent {
+public final class WalletContent {
 
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final String BOUNDARY = "form-boundary";
 
     private final JsonClient wallet;
 
-    WalletContent(URI wallet) {
+    public WalletContent(URI wallet) {
         this.wallet = new JsonClient(wallet);
     }
 
@@ -52,7 +52,7 @@ final class WalletContent {
     }
 
     /** Takes a backup into a wallet service without wallets. */
-    void restore(byte[] backup, String passphrase) {
+    public void restore(byte[] backup, String passphrase) {
         ByteArrayOutputStream form = new ByteArrayOutputStream();
         form.writeBytes(lines(
                 "--" + BOUNDARY,

@@ -1,0 +1,177 @@
+package dev.rensa.network.story;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.rensa.fixture.TestPostgres;
+import dev.rensa.network.cluster.LocalNetwork;
+import dev.rensa.network.cluster.LocalWallet;
+import dev.rensa.network.cluster.NodeProbe;
+import dev.rensa.network.released.WalletContent;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.Map;
+
+/** The wallet service of one run as its operator sees it, through restarts and restores. */
+final class StoryWallet implements AutoCloseable {
+
+    private static final String PASSPHRASE = "the backup of the story";
+    private static final Duration LEASE = Duration.ofSeconds(5);
+
+    /** Release 0.6 packs no payment that has been final for less than three leases. */
+    private static final Duration PACKING_AGE = LEASE.multipliedBy(3);
+
+    private final StoryRun run;
+    private final LocalNetwork network;
+    private final Map<String, String> settings = new HashMap<>();
+    private final Map<Party, JsonNode> wallets = new EnumMap<>(Party.class);
+    private LocalWallet service;
+    private String adminKey;
+    private int databases;
+
+    StoryWallet(StoryRun run, LocalNetwork network) throws IOException {
+        this.run = run;
+        this.network = network;
+        Path secret =
+                Files.writeString(run.home().resolve("master.secret"), "the master secret of the wallet in the story");
+        set("master-secret-file", secret.toString());
+        set("nodes", network.nodes().getFirst().url().toString());
+        set("confirmations", "2");
+        set("webhooks.allowed-hosts", "127.0.0.1");
+        set("resubmit-interval", "1s");
+        set("packing.enabled", "false");
+        useEmptyDatabase();
+    }
+
+    /** Changes a setting below {@code rensa.wallet} for the next start. */
+    void set(String setting, String value) {
+        settings.put("rensa.wallet." + setting, value);
+    }
+
+    private void useEmptyDatabase() {
+        databases++;
+        if (run.database() == StoryRun.Database.POSTGRES) {
+            set("postgresql.enabled", "true");
+            set("postgresql.url", TestPostgres.shared().freshUrl());
+            set("postgresql.username", "postgres");
+        }
+    }
+
+    /** Starts the service for the first time, and imports the wallets of all parties. */
+    void open() {
+        start();
+        adminKey = new StoryHttp(service.url())
+                .succeed("POST", "/keys", "{'name':'office','role':'admin'}")
+                .path("secret")
+                .asText();
+        for (Party party : Party.ALL) {
+            wallets.put(
+                    party,
+                    http().succeed(
+                                    "POST",
+                                    "/wallets",
+                                    "{'label':'%s','mnemonic':'%s'}"
+                                            .formatted(party, party.words().words())));
+        }
+        http().await(
+                        "/received/search",
+                        "the import has ended",
+                        search -> !search.path("running").asBoolean());
+    }
+
+    void start() {
+        service = new LocalWallet(network, "wallet-" + databases, settings);
+        service.start(run.program());
+        service.awaitReady();
+    }
+
+    /** Release 0.6 then packs the payments that were final at the given time. No answer shows when it has done so. */
+    void restartWithPacking(Instant finalAt) {
+        http().await(
+                        "/status",
+                        "the payments are old enough to be packed",
+                        status -> status.path("timeMillis").asLong()
+                                > finalAt.plus(PACKING_AGE).toEpochMilli());
+        stop();
+        set("packing.enabled", "true");
+        set("packing.after", PACKING_AGE.toString());
+        set("lease", LEASE.toString());
+        start();
+        // On a busy machine a short lease could run out during a payment.
+        settings.remove("rensa.wallet.lease");
+    }
+
+    byte[] backUp() {
+        return http().send("POST", "/backup", "{'passphrase':'%s'}".formatted(PASSPHRASE))
+                .body();
+    }
+
+    void restore(byte[] backup) {
+        stop();
+        useEmptyDatabase();
+        start();
+        new WalletContent(service.url()).restore(backup, PASSPHRASE);
+    }
+
+    /** Waits until the wallet has read the newest block of its node, and returns the block's height. */
+    long awaitNewestBlock() {
+        NodeProbe node = network.nodes().getFirst().client();
+        return http().await(
+                        "/status",
+                        "the wallet has read the newest block",
+                        status -> status.path("followedHeight").asLong()
+                                == node.status().height())
+                .path("followedHeight")
+                .asLong();
+    }
+
+    /** The same for the books, which give statements their rows and transfers the times of their blocks. */
+    long awaitBooks() {
+        long height = awaitNewestBlock();
+        for (Party party : Party.ALL) {
+            http().await(
+                            path(party) + "/balance",
+                            "the books have block " + height,
+                            books -> books.path("height").asLong() == height);
+        }
+        return height;
+    }
+
+    void awaitRecovery() {
+        http().await("/status", "the recovery has ended", status -> !status.has("recovery"));
+    }
+
+    StoryHttp http() {
+        return http(adminKey);
+    }
+
+    StoryHttp http(String key) {
+        return new StoryHttp(service.url()).with("X-Rensa-Api-Key", key);
+    }
+
+    String id(Party party) {
+        return wallets.get(party).path("id").asText();
+    }
+
+    String path(Party party) {
+        return "/wallets/" + id(party);
+    }
+
+    String address(Party party) {
+        return wallets.get(party).path("address").asText();
+    }
+
+    void stop() {
+        if (service != null) {
+            service.stop();
+        }
+    }
+
+    @Override
+    public void close() {
+        stop();
+    }
+}
