@@ -62,7 +62,7 @@ class MixedReplicasIT {
     @Test
     void shouldFailNoSaleDuringARollingUpdate() throws IOException, InterruptedException {
         Path checkout = checkout("released.last.checkout");
-        ReleasedData data = new ReleasedData("79968f20");
+        ReleasedData data = new ReleasedData("41891b9b");
         try (PostgresServer postgres = PostgresServer.durable();
                 LocalNetwork network = data.validators(home, ReleasedShop.NODE)) {
             Map<String, String> shared = settingsFor(postgres);
@@ -73,7 +73,6 @@ class MixedReplicasIT {
                     BalancedTills tills =
                             new BalancedTills(data.expected().path("tillKey").asText())) {
                 network.start(network.nodes().size());
-                migrateData(checkout, network);
                 moveData(checkout, network, first);
                 for (LocalWallet replica : List.of(first, second)) {
                     replica.startFrom(checkout);
@@ -123,14 +122,6 @@ class MixedReplicasIT {
                 "rensa.wallet.master-secret-file",
                 home.resolve("wallet/master.secret").toString());
         return shared;
-    }
-
-    /** The data is older than the last release, which backs up only a database that it has migrated. */
-    private static void migrateData(Path checkout, LocalNetwork network) {
-        try (LocalWallet wallet = new LocalWallet(network, "wallet", Map.of())) {
-            wallet.startFrom(checkout);
-            wallet.awaitReady();
-        }
     }
 
     /** The release itself moves its data to PostgreSQL, so that the tables are its own. */

@@ -14,14 +14,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** The shop of release 0.5 has lost all but its backups and the validators' keys, and this version restores it. */
+/** The shop of a release has lost all but its backups and the validators' keys, and this version restores it. */
 @Tag("long")
 class ReleasedBackupsIT {
 
-    private static final ReleasedData RELEASED = new ReleasedData("79968f20");
     private static final int VALIDATORS = 4;
     private static final String PASSPHRASE = "a released backup";
     private static final String TRUSTED_BLOCK = "rensa.trusted-block";
@@ -29,12 +29,13 @@ class ReleasedBackupsIT {
     @TempDir
     Path home;
 
-    @Test
-    void shouldRestoreLedgerAndWalletAndGoOn() throws IOException {
-        RELEASED.extract("chain-backup.tar.xz", home);
+    @ParameterizedTest
+    @ValueSource(strings = {"79968f20", "41891b9b"})
+    void shouldRestoreLedgerAndWalletAndGoOn(ReleasedData released) throws IOException {
+        released.extract("chain-backup.tar.xz", home);
         String backup = home.resolve("chain-backup").toString();
-        long height = RELEASED.expected().path("height").asLong();
-        try (LocalNetwork network = emptyValidators()) {
+        long height = released.expected().path("height").asLong();
+        try (LocalNetwork network = emptyValidators(released)) {
             LocalNode first = network.nodes().getFirst();
             assertThat(run(first, "verify", backup)).contains("The backup is valid", "ends with block " + height + " ");
 
@@ -43,7 +44,7 @@ class ReleasedBackupsIT {
                     .strip();
             network.nodes().forEach(node -> node.set(TRUSTED_BLOCK, trusted));
             network.start(VALIDATORS);
-            restoreTheWalletAndSell(network, trusted);
+            restoreTheWalletAndSell(released, network, trusted);
 
             network.awaitAgreement();
             assertThat(run(first, "backup", backup, "--from", first.url().toString()))
@@ -53,28 +54,29 @@ class ReleasedBackupsIT {
         }
     }
 
-    private LocalNetwork emptyValidators() throws IOException {
+    private LocalNetwork emptyValidators(ReleasedData released) throws IOException {
         Path lost = home.resolve("lost");
-        RELEASED.extract(lost);
+        released.extract(lost);
         for (int i = 0; i < VALIDATORS; i++) {
             Path data = Files.createDirectory(home.resolve("node-" + i));
             Files.copy(lost.resolve("node-" + (i + 1)).resolve("node.key"), data.resolve("node.key"));
         }
         return new LocalNetwork(
-                home, VALIDATORS, GenesisDocument.parse(RELEASED.text("genesis.json")), ReleasedShop.NODE);
+                home, VALIDATORS, GenesisDocument.parse(released.text("genesis.json")), ReleasedShop.NODE);
     }
 
-    private static void restoreTheWalletAndSell(LocalNetwork network, String trusted) throws IOException {
+    private static void restoreTheWalletAndSell(ReleasedData released, LocalNetwork network, String trusted)
+            throws IOException {
         try (LocalWallet wallet = new LocalWallet(network, "wallet", Map.of("rensa.wallet.trusted-block", trusted));
                 LocalExplorer explorer =
                         new LocalExplorer(network, "explorer", Map.of("rensa.explorer.trusted-block", trusted));
-                ReleasedShop shop = new ReleasedShop(RELEASED, wallet)) {
+                ReleasedShop shop = new ReleasedShop(released, wallet)) {
             wallet.start();
             explorer.start();
             wallet.awaitReady();
             explorer.awaitReady();
 
-            new WalletContent(wallet.url()).restore(RELEASED.bytes("wallet.backup"), PASSPHRASE);
+            new WalletContent(wallet.url()).restore(released.bytes("wallet.backup"), PASSPHRASE);
 
             shop.assertSalesRepeat();
             Await.until(
@@ -87,9 +89,9 @@ class ReleasedBackupsIT {
                                     .path("state")
                                     .asText()
                                     .equals("current"));
-            new ReleasedAnswers(RELEASED, network, wallet, explorer).assertKept();
+            new ReleasedAnswers(released, network, wallet, explorer).assertKept();
 
-            String card = RELEASED.expected().path("card").asText();
+            String card = released.expected().path("card").asText();
             assertThat(shop.till()
                             .sale("after-the-restore", card)
                             .earn(Quantity.of(5, "POINT"))

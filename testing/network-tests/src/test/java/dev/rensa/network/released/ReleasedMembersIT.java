@@ -25,30 +25,33 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
-/** Two founders wrote their keys, genesis and list of members with release 0.5, and start with this version. */
+/** Two founders wrote their keys, genesis and list of members with a release, and start with this version. */
 class ReleasedMembersIT {
 
-    private static final ReleasedData RELEASED = new ReleasedData("79968f20");
-    private static final String NETWORK_HASH = "8f6a2bf560a1278a6f51db0d4774063565003afb16c36086692f70e40e1497ca";
     private static final List<String> FOUNDERS = List.of("bank", "cafe");
     private static final Duration BOUND = Duration.ofMinutes(2);
 
     @TempDir
     Path home;
 
-    @Test
-    void shouldReadTheFoundersFilesAndAgreeOnABlock() throws IOException {
-        RELEASED.extract("members.tar.xz", home);
+    @ParameterizedTest
+    @CsvSource({
+        "79968f20, 8f6a2bf560a1278a6f51db0d4774063565003afb16c36086692f70e40e1497ca",
+        "41891b9b, c5df81a540e7f778875a92e55582d2f360e96780890846a05a4ce835b931cd21"
+    })
+    void shouldReadTheFoundersFilesAndAgreeOnABlock(ReleasedData released, String networkHash) throws IOException {
+        released.extract("members.tar.xz", home);
         Genesis genesis = GenesisDocument.parse(Files.readString(file("network/genesis.json")));
         try (LocalNetwork network = new LocalNetwork(home.resolve("nodes"), FOUNDERS.size(), genesis, Map.of())) {
             List<LocalNode> nodes = network.nodes();
             for (int i = 0; i < nodes.size(); i++) {
                 prepare(nodes.get(i), FOUNDERS.get(i));
             }
-            assertTermsAreShownTo("bank");
+            assertTermsAreShownTo("bank", networkHash);
 
             network.start(nodes.size());
             Transaction payment = paymentOfTheOwner(genesis);
@@ -60,7 +63,7 @@ class ReleasedMembersIT {
                     network::summary,
                     () -> nodes.stream().allMatch(node -> hasInABlock(node, payment)));
             network.awaitAgreement();
-            assertThat(nodes).map(node -> node.client().status().networkHash()).containsOnly(NETWORK_HASH);
+            assertThat(nodes).map(node -> node.client().status().networkHash()).containsOnly(networkHash);
             assertThat(nodes).map(node -> node.client().status().name()).isEqualTo(FOUNDERS);
         }
     }
@@ -82,7 +85,7 @@ class ReleasedMembersIT {
     }
 
     /** The command reads all files before it asks for the founder's consent. Nobody answers, so it starts nothing. */
-    private void assertTermsAreShownTo(String founder) throws IOException {
+    private void assertTermsAreShownTo(String founder, String networkHash) throws IOException {
         RensaScript.Outcome outcome = RensaScript.at(Path.of(System.getProperty("rensa.root"), "rensa"))
                 .with("JAVA_HOME", System.getProperty("java.home"))
                 .with("RENSA_HOME", home.resolve(founder))
@@ -94,7 +97,7 @@ class ReleasedMembersIT {
                         "--validator=" + file(founder));
 
         String line = Files.readString(file(founder + "/member.txt")).strip();
-        assertThat(outcome.output()).contains(NETWORK_HASH, line + " (you)", "Nothing was started");
+        assertThat(outcome.output()).contains(networkHash, line + " (you)", "Nothing was started");
     }
 
     private Transaction paymentOfTheOwner(Genesis genesis) throws IOException {

@@ -18,28 +18,30 @@ import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.Map;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
-/** The requests that release 0.5 has paid are recognised in its database, and also in its blocks alone. */
+/** The requests that a release has paid are recognised in its database, and also in its blocks alone. */
 class ReleasedRequestsIT {
 
-    private static final ReleasedData RELEASED = new ReleasedData("79968f20");
-    private static final String KEY = "82e8251b-2d17-41dd-892d-218667d45161";
-
-    @Test
-    void shouldPayNoRequestOfTheReleaseAgain(@TempDir Path home) throws IOException, SQLException {
-        try (LocalNetwork network = RELEASED.validators(home, ReleasedShop.NODE);
+    @ParameterizedTest
+    @CsvSource({"79968f20, 82e8251b-2d17-41dd-892d-218667d45161, 8", "41891b9b, b2e5b218-d6ff-4d18-8cb3-64a472e87622, 7"
+    })
+    void shouldPayNoRequestOfTheReleaseAgain(
+            ReleasedData released, String depositKey, long depositHeight, @TempDir Path home)
+            throws IOException, SQLException {
+        try (LocalNetwork network = released.validators(home, ReleasedShop.NODE);
                 LocalWallet wallet = new LocalWallet(network, "wallet", Map.of());
                 LocalExplorer explorer = new LocalExplorer(network, "explorer", Map.of());
-                ReleasedShop shop = new ReleasedShop(RELEASED, wallet)) {
+                ReleasedShop shop = new ReleasedShop(released, wallet)) {
             network.start(network.nodes().size());
             wallet.start();
             explorer.start();
             wallet.awaitReady();
             explorer.awaitReady();
             shop.assertSalesRepeat();
-            new ReleasedAnswers(RELEASED, network, wallet, explorer).assertKept();
+            new ReleasedAnswers(released, network, wallet, explorer).assertKept();
 
             wallet.kill();
             forgetPayments(home.resolve("wallet/wallet.db"));
@@ -47,26 +49,26 @@ class ReleasedRequestsIT {
             wallet.awaitReady();
 
             shop.assertSalesRepeat();
-            assertThatThrownBy(deposit(shop, "1.6")::send)
+            assertThatThrownBy(deposit(shop, depositKey, "1.6")::send)
                     .isInstanceOfSatisfying(
                             RefusalException.class,
                             refusal -> assertThat(refusal.reason()).isEqualTo(RefusalReason.IDEMPOTENCY_KEY_REUSED));
-            assertThat(deposit(shop, "1.5")
+            assertThat(deposit(shop, depositKey, "1.5")
                             .sendAndWait(ReleasedShop.BOUND)
                             .json()
                             .number("height"))
-                    .isEqualTo(8);
+                    .isEqualTo(depositHeight);
         }
     }
 
-    private static PaymentOrder deposit(ReleasedShop shop, String coins) {
+    private static PaymentOrder deposit(ReleasedShop shop, String key, String coins) {
         Rensa admin = shop.admin();
         String hanako = admin.wallets().get(shop.walletId("hanako")).address();
         return admin.wallets()
                 .get(shop.walletId("cafe"))
                 .pay(Coins.of(coins), hanako)
                 .memo("入金")
-                .idempotencyKey(KEY);
+                .idempotencyKey(key);
     }
 
     /** Wallets, cards and API keys stay. */

@@ -37,9 +37,9 @@ class ReleasedSalesIT {
         }
     }
 
-    /** Release 0.5 wrote the same shop again. */
+    /** Releases 0.5 and 0.6 wrote the same shop again. */
     @ParameterizedTest
-    @ValueSource(strings = {"12932791", "79968f20"})
+    @ValueSource(strings = {"12932791", "79968f20", "41891b9b"})
     void shouldVerifyItsReceipts(ReleasedData released) throws IOException {
         ReceiptVerifier verifier = ReceiptVerifier.of(released.text("genesis.json"));
 

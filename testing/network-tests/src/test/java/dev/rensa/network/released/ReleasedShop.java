@@ -32,7 +32,7 @@ final class ReleasedShop implements AutoCloseable {
         this(DATA, wallet);
     }
 
-    /** The data of release 0.5 begins with the same sales. */
+    /** The data of releases 0.5 and 0.6 begins with the same sales. */
     ReleasedShop(ReleasedData data, LocalWallet wallet) throws IOException {
         expected = data.expected();
         admin = client(wallet, "adminKey");
