@@ -13,6 +13,9 @@ final class SubmissionPace {
     /** A quarter of the 100 ms between the blocks of a new quorum network. */
     private static final Duration USUAL = Duration.ofMillis(25);
 
+    /** Below 100 transfers per second a pause gathers few others, and makes many transfers miss a block. */
+    private static final Duration PER_TRANSFER = Duration.ofMillis(10);
+
     /** The cores have other work while requests queue. The limit matters if those requests wait for a slow node. */
     private static final Duration CROWDED = Duration.ofMillis(500);
 
@@ -28,10 +31,15 @@ final class SubmissionPace {
         this.load = load;
     }
 
-    /** The time until the next decision; zero to submit now. */
-    Duration pause(int transfers, Duration sinceLast) {
-        if (transfers < Node.MAX_BATCH && sinceLast.compareTo(USUAL) < 0) {
-            return USUAL.minus(sinceLast);
+    /**
+     * The time until the next decision; zero to submit now.
+     *
+     * @param lastTransfers the size of the last submission
+     */
+    Duration pause(int transfers, int lastTransfers, Duration sinceLast) {
+        Duration interval = Duration.ofMillis(Math.min(USUAL.toMillis(), lastTransfers * PER_TRANSFER.toMillis()));
+        if (transfers < Node.MAX_BATCH && sinceLast.compareTo(interval) < 0) {
+            return interval.minus(sinceLast);
         }
         boolean awaitsMore = load.isCrowded() && transfers < WORTH_A_BLOCK && sinceLast.compareTo(CROWDED) < 0;
         return awaitsMore ? BETWEEN_LOOKS : Duration.ZERO;

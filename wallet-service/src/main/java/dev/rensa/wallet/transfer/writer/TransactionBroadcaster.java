@@ -50,6 +50,9 @@ public final class TransactionBroadcaster implements AutoCloseable {
     /** Owned by the broadcaster thread. */
     private long submittedNanos = System.nanoTime();
 
+    /** The size of the last submission. Owned by the broadcaster thread. */
+    private int submittedTransfers;
+
     /** Starts the broadcaster thread. */
     public TransactionBroadcaster(Nodes nodes, Outbox outbox, SubmissionResults results, RequestLoad load) {
         this.pace = new SubmissionPace(load);
@@ -109,11 +112,13 @@ public final class TransactionBroadcaster implements AutoCloseable {
         }
         outbox.queue().drainTo(batch, Node.MAX_BATCH - 1);
         submittedNanos = System.nanoTime();
+        submittedTransfers = batch.size();
     }
 
     /** The first transfer has left the queue already. */
     private Duration pause() {
-        return pace.pause(1 + outbox.queue().size(), Duration.ofNanos(System.nanoTime() - submittedNanos));
+        return pace.pause(
+                1 + outbox.queue().size(), submittedTransfers, Duration.ofNanos(System.nanoTime() - submittedNanos));
     }
 
     private void submit(List<Transfer> batch) {

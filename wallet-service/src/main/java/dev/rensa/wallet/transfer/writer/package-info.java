@@ -10,7 +10,7 @@
 /// `TransferJournal` applies steps and commits them.
 ///
 /// **Transfers are submitted in groups.** A single transfer leaves at once. Under load, submissions follow each other
-/// after at least 25 ms, unless a batch is full.
+/// after at least 10 to 25 ms, unless a batch is full.
 ///
 /// **One transfer can have several transactions with the same nonce.** Raising the fee or cancelling signs a
 /// replacement. The chain accepts only one of them. All are kept, also for completed transfers, because a block may

@@ -11,6 +11,14 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class SubmissionPaceTest {
 
+    @ParameterizedTest(name = "a submission of {0} transfers is followed by a pause of {1} ms")
+    @CsvSource({"1, 10", "2, 20", "3, 25"})
+    void shouldPauseLessAfterASmallSubmission(int lastTransfers, long pauseMillis) {
+        SubmissionPace pace = new SubmissionPace(new RequestLoad(Clock.systemUTC()));
+
+        assertThat(pace.pause(1, lastTransfers, Duration.ZERO)).hasMillis(pauseMillis);
+    }
+
     @ParameterizedTest(name = "{0} requests and {1} transfers pause for {3} ms after {2} ms")
     @CsvSource({
         "0, 1, 10, 15",
@@ -29,7 +37,7 @@ class SubmissionPaceTest {
         Crowd.during(
                 load,
                 requests,
-                () -> assertThat(pace.pause(transfers, Duration.ofMillis(sinceMillis)))
+                () -> assertThat(pace.pause(transfers, 30, Duration.ofMillis(sinceMillis)))
                         .hasMillis(pauseMillis));
     }
 }

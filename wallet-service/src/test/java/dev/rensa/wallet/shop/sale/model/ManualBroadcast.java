@@ -9,7 +9,7 @@ import java.util.concurrent.BlockingQueue;
 import org.junit.platform.commons.support.ReflectionSupport;
 
 /**
- * Does the broadcaster's work on the caller's thread. Its own thread would wait 25 ms per block, and would race with the
+ * Does the broadcaster's work on the caller's thread. Its own thread would pause for each block, and would race with the
  * model's blocks, so that a seed could not be repeated.
  */
 final class ManualBroadcast {
