@@ -16,6 +16,12 @@ import java.util.stream.Stream;
 /** The command line of a service. {@code ./rensa up}, the tests and the benchmarks all start services with it. */
 public final class ServiceCommand {
 
+    /**
+     * A node's heap starts small and grows with the load. The JVM would start with 1/64 of the machine's memory, and fill
+     * that heap with garbage. In a container the same rule applies to the memory limit, so the images need no option.
+     */
+    public static final String INITIAL_NODE_HEAP = "-Xms64m";
+
     /** The limits of inlining save the compiler's time after a start. The images have the same ones. */
     private static final List<String> TUNING = List.of(
             "-XX:+UseCompactObjectHeaders",
@@ -33,6 +39,8 @@ public final class ServiceCommand {
     private static final String EXIT_ON_FULL_HEAP = "-XX:+ExitOnOutOfMemoryError";
 
     private static final Pattern HEAP = Pattern.compile("-Xmx.*|-XX:Max(HeapSize|RAM|RAMPercentage)=.*");
+    private static final Pattern ANY_HEAP_SIZE =
+            Pattern.compile("-Xm[xsn].*|-XX:\\w*(HeapSize|NewSize|RAM|RAMPercentage)=.*");
     private static final Pattern COLLECTOR = Pattern.compile("-XX:[+-]Use(Serial|Parallel|G1|Z|Shenandoah)GC");
 
     private final ServiceKind kind;
@@ -90,9 +98,7 @@ public final class ServiceCommand {
             // It must precede the option that needs it, so a user's own cannot replace it.
             command.add("-XX:+UnlockDiagnosticVMOptions");
         }
-        Set<String> chosen = Stream.concat(inheritedOptions.stream(), options.stream())
-                .map(ServiceCommand::purpose)
-                .collect(Collectors.toSet());
+        Set<String> chosen = chosenOptions().map(ServiceCommand::purpose).collect(Collectors.toSet());
         defaults().stream().filter(option -> !chosen.contains(purpose(option))).forEach(command::add);
         command.addAll(options);
         addSettings(command);
@@ -125,11 +131,19 @@ public final class ServiceCommand {
         return Path.of(System.getProperty("java.home"), "bin", "java").toString();
     }
 
+    private Stream<String> chosenOptions() {
+        return Stream.concat(inheritedOptions.stream(), options.stream());
+    }
+
     private List<String> defaults() {
         List<String> defaults = new ArrayList<>(TUNING);
         defaults.add(EXIT_ON_FULL_HEAP);
         if (limitsHeap) {
             defaults.add(heap());
+            // The JVM does not start if two sizes contradict each other.
+            if (kind == ServiceKind.NODE && chosenOptions().noneMatch(ANY_HEAP_SIZE.asMatchPredicate())) {
+                defaults.add(INITIAL_NODE_HEAP);
+            }
         }
         if (startsQuickly) {
             defaults.addAll(QUICK_START);

@@ -113,6 +113,21 @@ class LaunchSettingsTest {
     }
 
     @ParameterizedTest
+    @CsvSource({
+        "-XX:+UseZGC, true",
+        "-Xmx48m, false",
+        "-Xms256m, false",
+        "-Xmn128m, false",
+        "-XX:MinHeapSize=128m, false",
+        "-XX:InitialRAMPercentage=2, false"
+    })
+    void shouldStartANodeWithASmallHeapUnlessTheUserSizesIt(String own, boolean isSmall) {
+        ServiceCommand node = new ServiceCommand(ServiceKind.NODE, Map.of(), Map.of("JAVA_TOOL_OPTIONS", own));
+
+        assertThat(node.ofJava(List.of()).contains("-Xms64m")).isEqualTo(isSmall);
+    }
+
+    @ParameterizedTest
     @CsvSource({"node-2, rensa.trusted-block", "node-2, rensa.lab.enabled", "wallet, rensa.wallet.trusted-block"})
     void shouldRefuseBeforeARestoreWhatItWouldRefuseAfterwards(String process, String setting) throws IOException {
         TestHome test = new TestHome(folder);

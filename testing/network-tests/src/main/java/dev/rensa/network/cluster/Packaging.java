@@ -2,6 +2,8 @@ package dev.rensa.network.cluster;
 
 import dev.rensa.cli.local.ServiceCommand;
 import dev.rensa.cli.local.ServiceKind;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -47,7 +49,20 @@ public enum Packaging {
 
     /** The command line of a service that another checkout has packaged, such as that of a release. */
     static List<String> commandIn(Path checkout, String module, Map<String, String> settings) {
-        return asUpDoes(module, settings).ofJar(checkout);
+        return asUpDoes(module, settings).ofJar(checkout).stream()
+                .filter(option -> !option.equals(ServiceCommand.INITIAL_NODE_HEAP) || launcherHas(checkout, option))
+                .toList();
+    }
+
+    /** Releases up to 0.6 set no initial heap. A comparison must show the memory that they really used. */
+    private static boolean launcherHas(Path checkout, String option) {
+        Path source = checkout.resolve(
+                "cli/src/main/java/" + ServiceCommand.class.getName().replace('.', '/') + ".java");
+        try {
+            return Files.exists(source) && Files.readString(source).contains(option);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /** The tests add options that shorten a start. The benchmarks add none. */
