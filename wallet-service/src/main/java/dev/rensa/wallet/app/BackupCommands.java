@@ -1,7 +1,6 @@
 package dev.rensa.wallet.app;
 
 import dev.rensa.service.database.DatabaseException;
-import dev.rensa.service.database.Sql;
 import dev.rensa.wallet.access.AuditLog;
 import dev.rensa.wallet.backup.Archive;
 import dev.rensa.wallet.backup.BackupSeries;
@@ -17,11 +16,8 @@ import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
-import java.sql.Connection;
-import java.sql.SQLException;
 import java.time.Clock;
 import java.util.concurrent.atomic.AtomicLong;
-import javax.sql.DataSource;
 
 /** Backs the wallet's database up into a folder, and restores it. */
 @Singleton
@@ -31,8 +27,6 @@ class BackupCommands {
     private static final String BACKUP_STARTED = "backup-started";
     private static final long ROWS_PER_REPORT = 1_000_000;
 
-    private final WalletConfig config;
-    private final DataSource sqlite;
     private final WalletDatabase database;
     private final VaultOpener opener;
     private final JdbcAuditStore entries;
@@ -41,16 +35,13 @@ class BackupCommands {
     private final Clock clock;
 
     BackupCommands(
-            WalletConfig config,
-            DataSource sqlite,
             WalletDatabase database,
             VaultOpener opener,
             JdbcAuditStore entries,
             AuditLog audit,
             SecureRandom random,
             Clock clock) {
-        this.config = config;
-        this.sqlite = sqlite;
+
         this.database = database;
         this.opener = opener;
         this.entries = entries;
@@ -107,7 +98,7 @@ class BackupCommands {
     private void restore(Path file, String passphrase, PrintStream out) throws IOException {
         try (InputStream content = Files.newInputStream(file)) {
             out.println("Restoring " + file + ".");
-            sortInDataDirectory();
+
             AtomicLong rows = new AtomicLong();
             try (Backups.Opened backup = backups().open(content, passphrase)) {
                 Archive.Restored restored = backup.restore(() -> {
@@ -118,19 +109,6 @@ class BackupCommands {
                 audit.add(ACTOR, "backup-restored", restored.summary());
                 out.println("Restored " + restored.summary() + ".");
                 out.println(restored.warning() + ".");
-            }
-        }
-    }
-
-    /** SQLite sorts each index in a temporary file, and a container's temporary directory is small. */
-    private void sortInDataDirectory() {
-        if (!database.isShared()) {
-            String folder = config.dataDir().toAbsolutePath().toString();
-            // The setting applies to all connections, and is refused within a transaction.
-            try (Connection connection = sqlite.getConnection()) {
-                new Sql(connection).execute("PRAGMA temp_store_directory = '" + folder.replace("'", "''") + "'");
-            } catch (SQLException e) {
-                throw database.writeFailed(e);
             }
         }
     }

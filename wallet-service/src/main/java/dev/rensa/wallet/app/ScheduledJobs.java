@@ -11,7 +11,6 @@ import dev.rensa.wallet.node.Node;
 import dev.rensa.wallet.node.Nodes;
 import dev.rensa.wallet.shop.store.ShopBacklog;
 import dev.rensa.wallet.store.DueTimes;
-import dev.rensa.wallet.store.packed.HistoryPacker;
 import dev.rensa.wallet.transfer.tracking.AccountSearch;
 import dev.rensa.wallet.transfer.tracking.BlockListener;
 import dev.rensa.wallet.transfer.tracking.Tracker;
@@ -32,7 +31,7 @@ class ScheduledJobs {
     private final BlockListener listener;
     private final AccountSearch accountSearch;
     private final Bookkeeper bookkeeper;
-    private final HistoryPacker packer;
+
     private final KeyRing ring;
     private final Vault vault;
     private final VaultOpener opener;
@@ -51,7 +50,6 @@ class ScheduledJobs {
             BlockListener listener,
             AccountSearch accountSearch,
             Bookkeeper bookkeeper,
-            HistoryPacker packer,
             KeyRing ring,
             Vault vault,
             VaultOpener opener,
@@ -66,7 +64,7 @@ class ScheduledJobs {
         this.listener = listener;
         this.accountSearch = accountSearch;
         this.bookkeeper = bookkeeper;
-        this.packer = packer;
+
         this.ring = ring;
         this.vault = vault;
         this.opener = opener;
@@ -135,11 +133,6 @@ class ScheduledJobs {
     @Scheduled(every = "1s", concurrentExecution = Scheduled.ConcurrentExecution.SKIP)
     void keepBooks() {
         bookkeeper.round();
-    }
-
-    @Scheduled(every = "1s", concurrentExecution = Scheduled.ConcurrentExecution.SKIP)
-    void packHistory() {
-        progress.task("packing").run(packer::round);
     }
 
     @Scheduled(every = "5s", concurrentExecution = Scheduled.ConcurrentExecution.SKIP)

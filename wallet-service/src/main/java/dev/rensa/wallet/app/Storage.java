@@ -1,11 +1,16 @@
 package dev.rensa.wallet.app;
 
+import dev.rensa.service.database.Sql;
 import dev.rensa.wallet.store.WalletDatabase;
 import java.io.File;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
+import javax.sql.DataSource;
+import org.jboss.logging.Logger;
 
 /** Checks that the SQLite database is writable. */
 final class Storage {
@@ -44,6 +49,19 @@ final class Storage {
                 freeBytes,
                 () -> Math.max(0, fullLog - log.length()) + fullLog + RESERVE_BYTES,
                 () -> log.length() > fullLog);
+    }
+
+    /** SQLite sorts each new index in a temporary file, and a container's temporary directory is small. */
+    static void sortIn(Path directory, DataSource sqlite) {
+        // The setting applies to all connections of the process, and is refused within a transaction.
+        try (Connection connection = sqlite.getConnection()) {
+            new Sql(connection)
+                    .execute("PRAGMA temp_store_directory = '"
+                            + directory.toString().replace("'", "''") + "'");
+        } catch (SQLException e) {
+            // The migration explains a database that cannot be opened.
+            Logger.getLogger(Storage.class).debug("SQLite keeps its temporary directory", e);
+        }
     }
 
     /** Returns why the database is not writable, if it is not. */

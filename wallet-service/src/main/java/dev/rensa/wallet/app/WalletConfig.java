@@ -159,32 +159,23 @@ public interface WalletConfig {
 
     /**
      * Whether the points that the sales of one block earn may share a transaction. The database remembers the value. It
-     * is true for a new database, and false for one that release 0.4 has used. That release cannot use the database
-     * after the first shared transaction.
+     * is true for a new database, and false for one that release 0.4 has used.
      */
     Optional<String> sharedEarnings();
 
     Packing packing();
 
-    /** Compression of old payments. */
+    /** The wallet no longer packs old payments. These settings stay valid, so that existing configurations still start. */
     interface Packing {
 
-        /**
-         * {@code true} packs old payments, and {@code false} unpacks all. The database remembers the value. It is true
-         * for a new database, and false for one that release 0.2 has used.
-         *
-         * <p>It is text, because a boolean setting reads every unknown word as false.
-         */
+        /** Has no effect, because each payment is stored in its compact form at once. */
         Optional<String> enabled();
 
-        /**
-         * How long a payment must be final before it is packed. In a quiet wallet it can take twice as long. The wallet
-         * waits at least three times {@code rensa.wallet.lease}.
-         */
+        /** Has no effect. */
         @WithDefault("1h")
         Duration after();
 
-        /** How long packing may pause while requests queue. After that it catches up beside them. */
+        /** Has no effect. */
         @WithDefault("1h")
         Duration maxDelay();
     }

@@ -37,9 +37,6 @@ public final class WalletConfigChecks implements SmallRyeConfigBuilderCustomizer
         checks.require("webhooks.retries", retries.stream().noneMatch(Duration::isNegative), "must not be negative");
 
         config.sharedEarnings().ifPresent(value -> requireBoolean(checks, "shared-earnings", value));
-        config.packing().enabled().ifPresent(value -> requireBoolean(checks, "packing.enabled", value));
-        checks.atLeast("packing.after", config.packing().after(), Duration.ofSeconds(1));
-        checks.atLeast("packing.max-delay", config.packing().maxDelay(), Duration.ZERO);
 
         checks.atLeast("faucet.max-amount", config.faucet().maxAmount(), 1);
         checks.atLeast("faucet.recipient-per-day", config.faucet().recipientPerDay(), 1);

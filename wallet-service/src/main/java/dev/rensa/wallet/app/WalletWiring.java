@@ -25,15 +25,12 @@ import dev.rensa.wallet.node.Nodes;
 import dev.rensa.wallet.node.NodesPolicy;
 import dev.rensa.wallet.node.OwnNodes;
 import dev.rensa.wallet.node.ProvenNode;
+import dev.rensa.wallet.shop.store.JdbcEarningStore;
 import dev.rensa.wallet.shop.store.ShopBacklog;
 import dev.rensa.wallet.shop.store.ShopRows;
 import dev.rensa.wallet.store.DueTimes;
 import dev.rensa.wallet.store.JdbcArchive;
-import dev.rensa.wallet.store.SharingSwitch;
 import dev.rensa.wallet.store.WalletDatabase;
-import dev.rensa.wallet.store.packed.HistoryPacker;
-import dev.rensa.wallet.store.packed.PackingSwitch;
-import dev.rensa.wallet.transfer.RequestLoad;
 import dev.rensa.wallet.transfer.tracking.BlockListener;
 import dev.rensa.wallet.transfer.tracking.Tracker;
 import dev.rensa.wallet.transfer.writer.TransferWriter;
@@ -50,7 +47,6 @@ import java.nio.file.Files;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
@@ -131,13 +127,14 @@ class WalletWiring {
             PatientMigration.run(
                     postgresqlSchema.get(),
                     postgresql.get(),
-                    schema -> migrate(schema, "rensa.wallet.postgresql.url to an empty database"));
+                    schema -> WalletDatabase.migrate(schema, "rensa.wallet.postgresql.url to an empty database"));
             var source = PoolerCheck.install(postgresql.get());
-            return new WalletDatabase(source, source, new ShopRows());
+            return open(source, source);
         }
         directory.lock();
-        migrate(sqliteSchema, "rensa.wallet.data-dir to a fresh directory");
-        return new WalletDatabase(sqlite, sqliteWriter, new ShopRows());
+        Storage.sortIn(directory.path(), sqlite);
+        WalletDatabase.migrate(sqliteSchema, "rensa.wallet.data-dir to a fresh directory", directory.freeBytes());
+        return open(sqlite, sqliteWriter);
     }
 
     /** Neither locks nor migrates, because the wallet may be running. */
@@ -153,28 +150,10 @@ class WalletWiring {
         return new WalletDatabase(schema.getConfiguration().getDataSource());
     }
 
-    private void migrate(Flyway schema, String fresh) {
-        WalletDatabase.migrate(schema, fresh);
-        config.sharedEarnings()
-                .map(Boolean::parseBoolean)
-                .ifPresent(shared -> SharingSwitch.set(schema.getConfiguration().getDataSource(), shared));
-        config.packing()
-                .enabled()
-                .map(Boolean::parseBoolean)
-                .ifPresent(
-                        enabled -> PackingSwitch.set(schema.getConfiguration().getDataSource(), enabled));
-    }
-
-    /**
-     * A replica looks for an idempotency key and then inserts it, within its lease. No payment with that key may be made
-     * and packed in between, because only unpacked keys are unique.
-     */
-    @Produces
-    @Singleton
-    HistoryPacker historyPacker(WalletDatabase database, RequestLoad load) {
-        Duration age =
-                Collections.max(List.of(config.packing().after(), config.lease().multipliedBy(3)));
-        return new HistoryPacker(database, age, config.packing().maxDelay(), load, clock);
+    private WalletDatabase open(AgroalDataSource source, AgroalDataSource writeSource) {
+        WalletDatabase database = new WalletDatabase(source, writeSource, new ShopRows());
+        config.sharedEarnings().map(Boolean::parseBoolean).ifPresent(new JdbcEarningStore(database)::setSharing);
+        return database;
     }
 
     @Produces

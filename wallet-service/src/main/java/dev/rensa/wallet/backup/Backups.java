@@ -261,7 +261,7 @@ public final class Backups {
         lines.write('\n');
     }
 
-    /** Most of a long history is packed already, so a higher level would cost much time for little space. */
+    /** Most of a long history is hashes and signatures, so a higher level would cost much time for little space. */
     private static final class FastGzip extends GZIPOutputStream {
         private FastGzip(OutputStream chunks) throws IOException {
             super(chunks, BackupCipher.CHUNK);

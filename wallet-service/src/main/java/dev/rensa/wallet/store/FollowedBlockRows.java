@@ -1,7 +1,6 @@
 package dev.rensa.wallet.store;
 
 import dev.rensa.protocol.crypto.BlockHash;
-import dev.rensa.service.database.Row;
 import dev.rensa.service.database.Sql;
 import dev.rensa.wallet.transfer.FollowedBlock;
 import dev.rensa.wallet.transfer.TransferStore;
@@ -9,10 +8,7 @@ import jakarta.ws.rs.DELETE;
 import java.math.BigInteger;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 
 /** Writes the followed blocks of a network, in the caller's transaction. */
 final class FollowedBlockRows {
@@ -54,8 +50,8 @@ final class FollowedBlockRows {
         return connected.isEmpty() ? forkHeight : connected.getLast().height();
     }
 
-    static List<String> hashes(List<FollowedBlock> blocks) {
-        return blocks.stream().map(block -> block.hash().toHex()).toList();
+    static List<BlockHash> hashes(List<FollowedBlock> blocks) {
+        return blocks.stream().map(FollowedBlock::hash).toList();
     }
 
     /** Reads a height and a hash from the first two columns. */
@@ -63,23 +59,8 @@ final class FollowedBlockRows {
         return new FollowedBlock(row.getLong(1), BlockHash.fromHex(row.getString(2)));
     }
 
-    /**
-     * The highest block of the current chain, up to a height, that has one of some payments.
-     *
-     * @param rows a table of payments with a condition
-     * @param others payments that are not in that table
-     */
-    static Optional<FollowedBlock> highest(
-            Sql sql, String rows, List<? extends Row> others, BlockHash network, long height) throws SQLException {
-        List<FollowedBlock> blocks = new ArrayList<>(sql.query(
-                "SELECT height, block FROM " + rows + " AND chain = 0 AND network = ? AND height <= ?"
-                        + " ORDER BY height DESC LIMIT 1",
-                FollowedBlockRows::read,
-                network.toHex(),
-                height));
-        for (Row row : others) {
-            blocks.add(new FollowedBlock(row.number("height"), BlockHash.fromHex(row.text("block"))));
-        }
-        return blocks.stream().max(Comparator.comparingLong(FollowedBlock::height));
+    /** The same for a payment's row, which has the hash as bytes. */
+    static FollowedBlock ofPayment(ResultSet row) throws SQLException {
+        return new FollowedBlock(row.getLong(1), BlockHash.of(row.getBytes(2)));
     }
 }

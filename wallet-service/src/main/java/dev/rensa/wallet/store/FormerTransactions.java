@@ -3,7 +3,9 @@ package dev.rensa.wallet.store;
 import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.service.database.Database;
 import dev.rensa.service.database.Sql;
+import dev.rensa.wallet.store.record.TransferRows;
 import dev.rensa.wallet.transfer.Transfer;
+import dev.rensa.wallet.transfer.TransferId;
 import dev.rensa.wallet.transfer.Transition;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -15,7 +17,7 @@ import java.util.Map;
 final class FormerTransactions {
 
     /** Transfers that a transaction once was signed for. */
-    static final String HOLDER = " (SELECT transfer_id FROM former_transaction WHERE transaction_id = ?)";
+    static final String HOLDER = " (SELECT transfer_id FROM replaced_transaction WHERE transaction_id = ?)";
 
     private FormerTransactions() {}
 
@@ -24,31 +26,33 @@ final class FormerTransactions {
             Transaction superseded = transition.superseded();
             if (superseded != null) {
                 sql.update(
-                        Sql.insert("former_transaction", "transaction_id, transfer_id, raw")
+                        Sql.insert("replaced_transaction", "transaction_id, transfer_id, raw")
                                 + " ON CONFLICT (transaction_id) DO NOTHING",
-                        superseded.id().toHex(),
-                        transition.after().id().value(),
-                        TransferRows.encode(superseded));
+                        superseded.id(),
+                        TransferRows.key(transition.after().id()),
+                        superseded.toBytes());
             }
         }
     }
 
     /** Adds the replaced transactions to transfers. */
     static List<Transfer> read(Database database, List<Transfer> transfers) {
-        Map<String, List<Transaction>> former = new HashMap<>();
+        Map<TransferId, List<Transaction>> former = new HashMap<>();
         for (List<Transfer> chunk : Sql.chunks(transfers)) {
             database.query(
-                            "SELECT transfer_id, raw FROM former_transaction WHERE transfer_id IN "
+                            "SELECT transfer_id, raw FROM replaced_transaction WHERE transfer_id IN "
                                     + Sql.placeholders(chunk.size()),
-                            row -> Map.entry(row.getString(1), TransferRows.decode(row.getString(2))),
-                            chunk.stream().map(each -> each.id().value()).toList())
+                            row -> Map.entry(TransferRows.id(row.getBytes(1)), Transaction.decode(row.getBytes(2))),
+                            chunk.stream()
+                                    .map(each -> TransferRows.key(each.id()))
+                                    .toList())
                     .forEach(each -> former.computeIfAbsent(each.getKey(), id -> new ArrayList<>())
                             .add(each.getValue()));
         }
         return former.isEmpty()
                 ? transfers
                 : transfers.stream()
-                        .map(each -> with(each, former.getOrDefault(each.id().value(), List.of())))
+                        .map(each -> with(each, former.getOrDefault(each.id(), List.of())))
                         .toList();
     }
 

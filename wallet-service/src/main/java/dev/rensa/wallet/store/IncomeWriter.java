@@ -1,14 +1,18 @@
 package dev.rensa.wallet.store;
 
 import dev.rensa.protocol.crypto.BlockHash;
-import dev.rensa.service.database.Database;
-import dev.rensa.service.database.Dialect;
+import dev.rensa.protocol.crypto.Hash;
 import dev.rensa.service.database.Sql;
 import dev.rensa.wallet.received.Income;
 import dev.rensa.wallet.received.ReceivedPayment;
 import dev.rensa.wallet.received.ReceivedState;
 import dev.rensa.wallet.received.SearchProgress;
-import dev.rensa.wallet.store.ReceivedPayments.Known;
+import dev.rensa.wallet.store.record.EventLog;
+import dev.rensa.wallet.store.record.LogEntry;
+import dev.rensa.wallet.store.record.NetworkNumbers;
+import dev.rensa.wallet.store.record.ReceivedRows;
+import dev.rensa.wallet.store.record.ReceivedStep;
+import dev.rensa.wallet.store.search.ReceivedSearch;
 import dev.rensa.wallet.transfer.FollowedBlock;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -16,29 +20,22 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/**
- * Writes received payments and their events in the transaction that writes the blocks. Stored payments are updated in
- * SQL, so memory use depends only on the new blocks.
- */
+/** Writes received payments and their events in the transaction that writes the blocks. */
 final class IncomeWriter {
-
-    private static final String INSERT_EVENT = Sql.insert(
-            "received_event",
-            "seq, network, payment_id, at, height, position, block, block_at, state, version, untimed");
+    private static final String SELECT_STEP = "SELECT id, asset, " + ReceivedStep.COLUMNS + " FROM received";
+    private static final String UPDATE = "UPDATE received SET " + ReceivedStep.COLUMNS.replace(",", " = ?,") + " = ?";
 
     private final Sql sql;
-    private final Dialect dialect;
     private final BlockHash network;
     private final Income income;
 
-    /** The payments whose rows are written, and whose event {@code mined} is not. */
-    private final List<ReceivedPayment> mined = new ArrayList<>();
+    /** The events that have no number yet. They get it late, because other replicas wait from then until the commit. */
+    private final List<LogEntry> events = new ArrayList<>();
 
-    /** The same for the event {@code final}. */
+    /** The payments that were inserted as final, and whose event {@code final} is still missing. */
     private final List<ReceivedPayment> confirmed = new ArrayList<>();
 
-    IncomeWriter(Sql sql, Dialect dialect, BlockHash network, Income income) {
-        this.dialect = dialect;
+    IncomeWriter(Sql sql, BlockHash network, Income income) {
         this.sql = sql;
         this.network = network;
         this.income = income;
@@ -47,36 +44,27 @@ final class IncomeWriter {
     /**
      * Writes payments from newly connected blocks.
      *
-     * @param earlierEvents writes the events that precede those of the payments. It runs as late as possible, because
-     *     other replicas wait from the first event until the commit
+     * @param earlierEvents the events that precede those of the payments
      */
-    void write(long forkHeight, List<FollowedBlock> connected, Database.Statements earlierEvents) throws SQLException {
-        boolean mayOrphan = ReceivedPayments.unpackAbove(sql, dialect, network, forkHeight);
-        if (mayOrphan) {
-            earlierEvents.with(sql);
-            step(
-                    ReceivedState.ORPHANED,
-                    "network = ? AND height > ? AND state <> 'orphaned'" + " AND block <> ?".repeat(connected.size()),
-                    List.of(network.toHex(), forkHeight, FollowedBlockRows.hashes(connected)));
-        }
+    void write(long forkHeight, List<FollowedBlock> connected, List<LogEntry.Sent> earlierEvents) throws SQLException {
+        events.addAll(earlierEvents);
+        step(
+                ReceivedState.ORPHANED,
+                forkHeight + 1,
+                "state <> 'orphaned'" + " AND block <> ?".repeat(connected.size()),
+                FollowedBlockRows.hashes(connected));
         long finalHeight = FollowedBlockRows.tipHeight(forkHeight, connected) - income.confirmations() + 1;
         writeRows(finalHeight, false);
-        if (!mayOrphan) {
-            earlierEvents.with(sql);
-        }
-        announce(mined);
-        step(
-                ReceivedState.FINAL,
-                "network = ? AND state = 'mined' AND height <= ?",
-                List.of(network.toHex(), finalHeight));
-        confirmed.sort(ReceivedPayments.ORDER);
-        announce(confirmed);
+        step(ReceivedState.FINAL, 0, "state = 'mined' AND height <= ?", List.of(finalHeight));
+        confirmed.sort(ReceivedSearch.ORDER);
+        confirmed.forEach(payment -> events.add(event(payment, 0)));
+        announce();
     }
 
     /** Writes payments from older blocks. Those that are already final cause no events. */
     void writeFound(long tipHeight, SearchProgress progress) throws SQLException {
         writeRows(tipHeight - income.confirmations() + 1, true);
-        announce(mined);
+        announce();
         String change = progress.isOver()
                 ? "DELETE FROM received_search WHERE network = ? AND request = ?"
                 : "UPDATE received_search SET next_height = " + progress.nextHeight() + ", end_height = "
@@ -89,70 +77,90 @@ final class IncomeWriter {
      * because PostgreSQL would write all its index entries again for an update.
      */
     private void writeRows(long finalHeight, boolean areOld) throws SQLException {
-        Map<String, Known> known = new HashMap<>();
-        for (List<ReceivedPayment> chunk : Sql.chunks(income.payments())) {
-            known.putAll(ReceivedPayments.known(sql, dialect, network, chunk));
-        }
+        Map<Hash, ReceivedStep> known = known();
         List<ReceivedPayment> inserted = new ArrayList<>();
-        List<ReceivedPayment> updated = new ArrayList<>();
+        List<LogEntry.Received> minedAgain = new ArrayList<>();
         for (ReceivedPayment payment : income.payments()) {
-            Known before = known.get(payment.id().toHex());
+            ReceivedStep before = known.get(payment.id());
             boolean isFinal = payment.height() <= finalHeight;
             if (before == null && isFinal && areOld) {
                 inserted.add(payment.settled());
             } else if (known.isEmpty() && isFinal) {
                 // If some payments are stored already, all become final in one later step, which orders their events.
-                mined.add(payment);
+                events.add(event(payment, 0));
                 confirmed.add(payment.confirmed());
                 inserted.add(confirmed.getLast());
             } else if (before == null) {
                 inserted.add(payment);
-                mined.add(payment);
-            } else if (!before.isIn(payment.block())) {
-                ReceivedPayment again = payment.minedAs(before.version() + 1);
-                updated.add(again);
-                mined.add(again);
+                events.add(event(payment, 0));
+            } else if (before.state() == ReceivedState.ORPHANED
+                    || !before.block().equals(payment.block())) {
+                minedAgain.add(event(payment.minedAs(before.version() + 1), before.orphanings()));
+                events.add(minedAgain.getLast());
             }
         }
-        long now = income.atMillis();
         for (List<ReceivedPayment> chunk : Sql.chunks(inserted)) {
-            sql.batch(ReceivedRows.INSERT, chunk, payment -> ReceivedRows.insertValues(payment, now));
-            OperationRows.insertReceived(sql, chunk);
+            ReceivedRows.insert(sql, chunk);
         }
-        ReceivedPayments.update(sql, dialect, updated, now);
+        update(UPDATE + ", chain = 0", minedAgain);
     }
 
-    private void announce(List<ReceivedPayment> payments) throws SQLException {
-        long now = income.atMillis();
-        JdbcTransferFeed.append(
-                sql,
-                INSERT_EVENT,
-                payments,
-                (payment, sequence) -> Sql.values(
-                        sequence, network.toHex(), payment.id().toHex(), now, ReceivedRows.mutable(payment), 1));
+    /** The last steps of those payments that are stored already. */
+    private Map<Hash, ReceivedStep> known() throws SQLException {
+        Map<Hash, ReceivedStep> known = new HashMap<>();
+        for (List<Hash> ids :
+                Sql.chunks(income.payments().stream().map(ReceivedPayment::id).toList())) {
+            sql.forEach(
+                    SELECT_STEP + ReceivedRows.BY_ID + " IN " + Sql.placeholders(ids.size()),
+                    row -> known.put(Hash.of(row.getBytes("id")), ReceivedStep.read(row)),
+                    network,
+                    ids);
+        }
+        return known;
     }
 
-    /**
-     * Updates the state of all matching rows without fetching them, because a deep reorganisation may undo very many.
-     */
-    private void step(ReceivedState state, String condition, List<Object> parameters) throws SQLException {
-        long count = sql.number("SELECT COUNT(*) FROM received_payment WHERE " + condition, parameters);
-        if (count == 0) {
-            return;
+    /** Gives the matching payments from a height on a new state. It works in parts, because a reset undoes very many. */
+    private void step(ReceivedState state, long fromHeight, String condition, List<?> parameters) throws SQLException {
+        String query = SELECT_STEP + " WHERE " + NetworkNumbers.MATCHES + " AND height >= ? AND " + condition
+                + " ORDER BY height, position, id LIMIT " + Sql.MAX_LIST;
+        long height = fromHeight;
+        while (true) {
+            List<LogEntry.Received> steps = sql.query(
+                    query,
+                    row -> event(
+                            Hash.of(row.getBytes("id")),
+                            ReceivedStep.read(row).next(state),
+                            row.getBytes("asset") != null),
+                    network,
+                    height,
+                    parameters);
+            update(UPDATE, steps);
+            events.addAll(steps);
+            if (steps.size() < Sql.MAX_LIST) {
+                return;
+            }
+            announce();
+            height = steps.getLast().step().height();
         }
-        long first = JdbcTransferFeed.take(sql, count);
-        sql.update(
-                "INSERT INTO received_event (seq, network, payment_id, version, at, state, height, position, block,"
-                        + " block_at, untimed) SELECT CAST(? AS BIGINT) + ROW_NUMBER() OVER (ORDER BY height, position, id),"
-                        + " network, id, version + 1, CAST(? AS BIGINT), '" + state.code()
-                        + "', height, position, block, block_at, 1 FROM received_payment WHERE " + condition,
-                first - 1,
-                income.atMillis(),
-                parameters);
-        sql.update(
-                "UPDATE received_payment SET state = '" + state.code()
-                        + "', version = version + 1, updated_at = ? WHERE " + condition,
-                income.atMillis(),
-                parameters);
+    }
+
+    private void update(String update, List<LogEntry.Received> steps) throws SQLException {
+        sql.batch(
+                update + ReceivedRows.BY_ID + " = ?",
+                steps,
+                each -> Sql.values(each.step().values(), network, each.id()));
+    }
+
+    private LogEntry.Received event(ReceivedPayment payment, int orphanings) {
+        return event(payment.id(), ReceivedStep.of(payment, orphanings), payment.assets() != null);
+    }
+
+    private LogEntry.Received event(Hash id, ReceivedStep step, boolean ofAssets) {
+        return new LogEntry.Received(network, id, step, income.atMillis(), ofAssets, false);
+    }
+
+    private void announce() throws SQLException {
+        EventLog.append(sql, events);
+        events.clear();
     }
 }

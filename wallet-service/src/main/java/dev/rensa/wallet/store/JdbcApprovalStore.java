@@ -8,6 +8,7 @@ import dev.rensa.wallet.policy.Approval;
 import dev.rensa.wallet.policy.ApprovalOperations;
 import dev.rensa.wallet.policy.ApprovalStore;
 import dev.rensa.wallet.store.limit.SpentSums;
+import dev.rensa.wallet.store.record.AssetColumns;
 import jakarta.inject.Singleton;
 import java.sql.ResultSet;
 import java.sql.SQLException;

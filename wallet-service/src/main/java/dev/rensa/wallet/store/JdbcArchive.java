@@ -7,8 +7,7 @@ import dev.rensa.wallet.backup.Archive;
 import dev.rensa.wallet.backup.BackupException;
 import dev.rensa.wallet.backup.LostPeriod;
 import dev.rensa.wallet.problem.WalletProblem;
-import dev.rensa.wallet.store.packed.PackingSwitch;
-import dev.rensa.wallet.store.packed.Segments;
+import dev.rensa.wallet.store.conversion.OldTables;
 import dev.rensa.wallet.transfer.ReplicaId;
 import java.io.IOException;
 import java.io.Reader;
@@ -31,8 +30,6 @@ public final class JdbcArchive implements Archive {
             "wallet",
             "wallet_secret",
             "account",
-            "received_payment",
-            "received_event",
             "received_search",
             "contact",
             "policy",
@@ -41,20 +38,14 @@ public final class JdbcArchive implements Archive {
             "approval",
             "api_key",
             "audit_entry",
-            "transfer",
-            "former_transaction",
-            "transfer_event",
             "event_counter",
             "payout",
-            "payout_line",
             "network",
             "followed_block",
             "webhook",
             "webhook_delivery",
             "unknown_transaction",
             "divergence",
-            "transfer_operation",
-            "received_operation",
             "asset_validity",
             "refunded_sale",
             "mined_refund",
@@ -68,9 +59,26 @@ public final class JdbcArchive implements Archive {
             "till_hour",
             "found_earning");
 
-    /** Older backups end with one of these tables. */
-    private static final Set<String> EARLIER_ENDS =
-            Set.of("webhook_delivery", "divergence", "asset_validity", "recovery", "till_hour");
+    /** They follow the other tables. A backup of a release up to 0.6 has the {@link OldTables} instead, anywhere. */
+    static final List<String> PAYMENTS = List.of(
+            "network_number",
+            "sent",
+            "sent_term",
+            "payout_transfer",
+            "replaced_transaction",
+            "received",
+            "received_term",
+            "event_log");
+
+    /** A backup ends with one of these tables, depending on its release. */
+    private static final Set<String> ENDS = Set.of(
+            "webhook_delivery",
+            "divergence",
+            "asset_validity",
+            "recovery",
+            "till_hour",
+            "found_earning",
+            PAYMENTS.getLast());
 
     /** The first version of the tables whose backups fit: later ones only added tables and optional columns. */
     private static final int OLDEST_VERSION = 44;
@@ -87,7 +95,6 @@ public final class JdbcArchive implements Archive {
             "book_block",
             "book",
             "book_entry",
-            "packing",
             "earning_mode",
             "replica_format");
 
@@ -112,9 +119,7 @@ public final class JdbcArchive implements Archive {
     @Override
     public String version() {
         return database.first(
-                        "SELECT version FROM flyway_schema_history WHERE success AND version <> "
-                                + SharingSwitch.MARK_VERSION
-                                + " ORDER BY installed_rank DESC LIMIT 1",
+                        "SELECT version FROM flyway_schema_history WHERE success ORDER BY installed_rank DESC LIMIT 1",
                         row -> row.getString(1))
                 .orElseThrow();
     }
@@ -133,10 +138,10 @@ public final class JdbcArchive implements Archive {
     public void read(Reader reader) throws IOException {
         try {
             database.snapshot(sql -> {
-                for (String table : Segments.TABLES) {
+                for (String table : TABLES) {
                     read(sql, table, reader);
                 }
-                for (String table : TABLES) {
+                for (String table : PAYMENTS) {
                     read(sql, table, reader);
                 }
                 return true;
@@ -165,13 +170,10 @@ public final class JdbcArchive implements Archive {
                     Writer writer = new Writer(database, sql, secrets);
                     source.giveTo(writer);
                     writer.end();
+                    OldTables.convertAll(sql, database.dialect());
                     indexes.build();
-                    if (!PackingSwitch.protectRestored(sql) || !SharingSwitch.protectRestored(sql)) {
-                        throw new BackupException(
-                                WalletProblem.WALLET_NOT_EMPTY,
-                                "an older version has used this database: restore the backup into a new one");
-                    }
-                    RestoredRows.mark(sql, lost.untilMillis());
+
+                    RestoredRows.mark(sql, database.dialect(), lost.untilMillis());
                     sql.update("UPDATE event_counter SET backup_at = ?", lost.fromMillis());
                     database.listener().backupRestored(sql);
                     return count(sql, lost);
@@ -195,15 +197,15 @@ public final class JdbcArchive implements Archive {
      * be lost silently. SQLite has only one writer.
      */
     private void lockTables(Sql sql) throws SQLException {
-        new Segments(sql, database.dialect()).lock();
+
         if (database.isShared()) {
-            sql.execute("LOCK TABLE wallet, transfer, approval, contact, webhook, replica IN EXCLUSIVE MODE");
+            sql.execute("LOCK TABLE wallet, sent, approval, contact, webhook, replica IN EXCLUSIVE MODE");
         }
     }
 
     private void requireEmpty(Sql sql) throws SQLException, BackupException {
         require(sql, "SELECT COUNT(*) FROM wallet WHERE id <> 'faucet'", "wallets");
-        require(sql, "SELECT 1 FROM transfer UNION ALL SELECT 1 FROM packed_transfer LIMIT 1", "transfers");
+        require(sql, "SELECT 1 FROM sent LIMIT 1", "transfers");
         require(sql, "SELECT COUNT(*) FROM approval", "approvals");
         require(sql, "SELECT COUNT(*) FROM contact", "entries in its address book");
         require(sql, "SELECT COUNT(*) FROM webhook", "webhooks");
@@ -229,7 +231,7 @@ public final class JdbcArchive implements Archive {
     private static void clear(Sql sql) throws SQLException {
         // The books then start again at block 0, for the restored accounts.
         sql.update("DELETE FROM book_progress");
-        for (String table : Segments.TABLES) {
+        for (String table : PAYMENTS.reversed()) {
             sql.update("DELETE FROM " + table);
         }
         for (String table : TABLES.reversed()) {
@@ -242,9 +244,9 @@ public final class JdbcArchive implements Archive {
     private static Restored count(Sql sql, LostPeriod lost) throws SQLException {
         return new Restored(
                 (int) sql.number("SELECT COUNT(*) FROM wallet"),
-                (int) sql.number("SELECT (SELECT COUNT(*) FROM transfer) + (SELECT COUNT(*) FROM packed_transfer)"),
-                (int) sql.number("SELECT COUNT(*) FROM transfer WHERE state = 'requested'"),
-                (int) sql.number("SELECT COUNT(*) FROM transfer WHERE state IN ('signed', 'submitted', 'mined')"),
+                (int) sql.number("SELECT COUNT(*) FROM sent"),
+                (int) sql.number("SELECT COUNT(*) FROM sent WHERE state = 'requested'"),
+                (int) sql.number("SELECT COUNT(*) FROM sent WHERE state IN ('signed', 'submitted', 'mined')"),
                 lost);
     }
 
@@ -294,15 +296,16 @@ public final class JdbcArchive implements Archive {
         @Override
         public void table(String name, List<String> named) throws IOException {
             flush();
-            // Packed payments come first. Older backups have them as ordinary rows.
-            boolean packed = tables == 0 && Segments.TABLES.contains(name);
-            boolean next = tables < TABLES.size() && name.equals(TABLES.get(tables));
-            if (!(packed || next) || !known(name).containsAll(named)) {
+            boolean isNext = tables < TABLES.size() && name.equals(TABLES.get(tables));
+            boolean isOld = OldTables.RENAMED.contains(name);
+            table = isOld ? "old_" + name : name;
+            boolean fits =
+                    (isNext || isOld || PAYMENTS.contains(name)) && known(table).containsAll(named);
+            if (!fits && !OldTables.DROPPED.contains(name)) {
                 throw unfitting();
             }
-            table = name;
             columns = List.copyOf(named);
-            tables += packed ? 0 : 1;
+            tables += isNext ? 1 : 0;
         }
 
         @Override
@@ -310,7 +313,9 @@ public final class JdbcArchive implements Archive {
             if (values.size() != columns.size()) {
                 throw unfitting();
             }
-            waiting.add(resealed(values));
+            if (!OldTables.DROPPED.contains(table)) {
+                waiting.add(resealed(values));
+            }
             if (waiting.size() == BATCH) {
                 flush();
             }
@@ -318,7 +323,7 @@ public final class JdbcArchive implements Archive {
 
         private void end() throws IOException {
             flush();
-            if (tables != TABLES.size() && !EARLIER_ENDS.contains(table)) {
+            if (!ENDS.contains(table)) {
                 throw unfitting();
             }
         }

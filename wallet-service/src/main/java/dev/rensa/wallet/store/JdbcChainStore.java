@@ -11,6 +11,8 @@ import dev.rensa.service.database.Sql;
 import dev.rensa.wallet.asset.Redemption;
 import dev.rensa.wallet.asset.SaleRefunds;
 import dev.rensa.wallet.store.listener.StoreListener;
+import dev.rensa.wallet.store.record.EventLog;
+import dev.rensa.wallet.store.record.NetworkNumbers;
 import dev.rensa.wallet.store.refund.RefundRows;
 import dev.rensa.wallet.transfer.BlockEffects;
 import dev.rensa.wallet.transfer.ChainStore;
@@ -29,6 +31,7 @@ import java.sql.SQLException;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -44,12 +47,10 @@ public final class JdbcChainStore implements ChainStore {
 
     private final WalletDatabase database;
     private final SentPayments sent;
-    private final ReceivedPayments received;
 
     public JdbcChainStore(WalletDatabase database) {
         this.database = database;
         this.sent = new SentPayments(database);
-        this.received = new ReceivedPayments(database);
     }
 
     /** Runs in the transaction that writes the blocks above a fork. */
@@ -70,21 +71,20 @@ public final class JdbcChainStore implements ChainStore {
                         network.toHex(),
                         transaction.sender().toHex(),
                         Counterparties.first(transaction).toHex(),
-                        TransferRows.encode(transaction),
+                        HexFormat.of().formatHex(transaction.toBytes()),
                         Sql.typed(transaction instanceof AssetTransaction ? Long.valueOf(0) : null, JDBCType.BIGINT)));
 
-        JdbcTransferFeed.append(
-                sql,
-                Sql.insert("divergence", "seq, network, at, type, height, block, detail"),
-                effects.divergences(),
-                (divergence, sequence) -> Sql.values(
-                        sequence,
-                        network.toHex(),
-                        divergence.atMillis(),
-                        divergence.type().code(),
-                        divergence.block().height(),
-                        divergence.block().hash().toHex(),
-                        divergence.detail()));
+        for (Divergence divergence : effects.divergences()) {
+            sql.update(
+                    Sql.insert("divergence", "seq, network, at, type, height, block, detail"),
+                    EventLog.take(sql, 1),
+                    network.toHex(),
+                    divergence.atMillis(),
+                    divergence.type().code(),
+                    divergence.block().height(),
+                    divergence.block().hash().toHex(),
+                    divergence.detail());
+        }
         RefundRows.write(sql, network, effects);
         listener.blocksRead(sql, network, effects);
     }
@@ -110,10 +110,10 @@ public final class JdbcChainStore implements ChainStore {
     @Override
     public long nonceAfterOpen(BlockHash network, PublicKey sender) {
         return database.number(
-                "SELECT COALESCE(MAX(nonce) + 1, 0) FROM transfer WHERE network = ? AND sender = ?"
+                "SELECT COALESCE(MAX(nonce) + 1, 0) FROM sent" + SentPayments.OF_NETWORK + " AND sender = ?"
                         + " AND state IN ('reserved', 'signed', 'submitted', 'mined')",
-                network.toHex(),
-                sender.toHex());
+                network,
+                sender);
     }
 
     @Override
@@ -204,9 +204,15 @@ public final class JdbcChainStore implements ChainStore {
 
     @Override
     public Optional<FollowedBlock> paymentBlockUpTo(BlockHash network, long height) {
-        return database.inSnapshot(_ -> Stream.concat(
-                        sent.highestBlockUpTo(network, height).stream(),
-                        received.highestBlockUpTo(network, height).stream())
+        return database.inSnapshot(_ -> Stream.of("sent WHERE state = 'final'", "received WHERE state <> 'orphaned'")
+                .flatMap(rows -> database
+                        .query(
+                                "SELECT height, block FROM " + rows + " AND chain = 0 AND " + NetworkNumbers.MATCHES
+                                        + " AND height <= ? ORDER BY height DESC LIMIT 1",
+                                FollowedBlockRows::ofPayment,
+                                network,
+                                height)
+                        .stream())
                 .max(Comparator.comparingLong(FollowedBlock::height)));
     }
 

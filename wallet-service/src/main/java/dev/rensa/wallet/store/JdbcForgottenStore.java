@@ -14,6 +14,7 @@ import dev.rensa.wallet.transfer.dbrestore.ForgottenStore;
 import jakarta.inject.Singleton;
 import java.sql.JDBCType;
 import java.util.Collection;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -44,8 +45,12 @@ public final class JdbcForgottenStore implements ForgottenStore {
 
     static List<Transaction> read(WalletDatabase database, BlockHash network, List<String> ids) {
         return database.textsAmong("SELECT raw" + AMONG, List.of(network.toHex()), ids).stream()
-                .map(TransferRows::decode)
+                .map(JdbcForgottenStore::decode)
                 .toList();
+    }
+
+    private static Transaction decode(String raw) {
+        return Transaction.decode(HexFormat.of().parseHex(raw));
     }
 
     @Override
@@ -60,7 +65,7 @@ public final class JdbcForgottenStore implements ForgottenStore {
 
     @Override
     public List<Transaction> listUnexamined(BlockHash network) {
-        return database.query("SELECT raw" + UNEXAMINED, row -> TransferRows.decode(row.getString(1)), network.toHex());
+        return database.query("SELECT raw" + UNEXAMINED, row -> decode(row.getString(1)), network.toHex());
     }
 
     @Override
@@ -89,7 +94,7 @@ public final class JdbcForgottenStore implements ForgottenStore {
     public List<Transaction> with(BlockHash network, PublicKey counterparty) {
         return database.query(
                 "SELECT raw FROM unknown_transaction WHERE recipient = ? AND network = ?",
-                row -> TransferRows.decode(row.getString(1)),
+                row -> decode(row.getString(1)),
                 counterparty.toHex(),
                 network.toHex());
     }
@@ -124,8 +129,7 @@ public final class JdbcForgottenStore implements ForgottenStore {
     public Map<Long, List<TransactionId>> noncesOf(BlockHash network, PublicKey sender) {
         List<Map.Entry<Long, TransactionId>> pairs = database.query(
                 "SELECT raw, id FROM unknown_transaction WHERE network = ? AND sender = ?",
-                row -> Map.entry(
-                        TransferRows.decode(row.getString(1)).nonce(), TransactionId.fromHex(row.getString(2))),
+                row -> Map.entry(decode(row.getString(1)).nonce(), TransactionId.fromHex(row.getString(2))),
                 network.toHex(),
                 sender.toHex());
         return pairs.stream()
@@ -159,7 +163,7 @@ public final class JdbcForgottenStore implements ForgottenStore {
                         List.of(network.toHex(), sender.toHex()),
                         recipients.stream().map(PublicKey::toHex).toList())
                 .stream()
-                .map(TransferRows::decode)
+                .map(JdbcForgottenStore::decode)
                 .toList();
     }
 
@@ -168,8 +172,8 @@ public final class JdbcForgottenStore implements ForgottenStore {
         return new SentPayments(database)
                 .withFormer(
                         JdbcTransferStore.ENDED + " AND chain = 0 AND sender = ? AND nonce >= ?",
-                        network.toHex(),
-                        sender.toHex(),
+                        network,
+                        sender,
                         nonce);
     }
 
@@ -194,8 +198,8 @@ public final class JdbcForgottenStore implements ForgottenStore {
     @Override
     public int waitingFor(BlockHash network, String reasonCode) {
         return (int) database.number(
-                "SELECT COUNT(*) FROM transfer WHERE network = ? AND state = 'requested' AND reason_code = ?",
-                network.toHex(),
+                "SELECT COUNT(*) FROM sent" + SentPayments.OF_NETWORK + " AND state = 'requested' AND reason_code = ?",
+                network,
                 reasonCode);
     }
 }

@@ -4,6 +4,7 @@ import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.service.database.Signal;
 import dev.rensa.service.database.Sql;
+import dev.rensa.wallet.store.record.TransferRows;
 import dev.rensa.wallet.transfer.LeaseStore;
 import dev.rensa.wallet.transfer.LostLeaseException;
 import dev.rensa.wallet.transfer.ReplicaId;
@@ -23,6 +24,13 @@ import java.util.stream.Collectors;
  */
 @Singleton
 public final class JdbcLeaseStore implements LeaseStore {
+
+    /** Selects the claim on the sender of a row in {@code sent}. Its parameter is the network's hash as text. */
+    static final String CLAIM_OF_SENDER =
+            "SELECT 1 FROM lane WHERE lane.network = ? AND lane.sender = CAST(lower(hex(sent.sender)) AS CHAR(64))";
+
+    /** The table {@code replica_format} admits only this format. An older release cannot register, and pays nothing. */
+    private static final int FORMAT = 4;
 
     private final WalletDatabase database;
     private final Signal requests;
@@ -44,7 +52,7 @@ public final class JdbcLeaseStore implements LeaseStore {
             sql.update(
                     "INSERT INTO replica (format, id, lease_millis, expires_at) VALUES (?, ?, ?, ? + "
                             + database.dialect().nowMillis() + ")",
-                    SharingSwitch.REPLICA_FORMAT,
+                    FORMAT,
                     replica.value(),
                     lease.toMillis(),
                     lease.toMillis());
@@ -103,12 +111,11 @@ public final class JdbcLeaseStore implements LeaseStore {
     @Override
     public void adopt(BlockHash network, ReplicaId replica) {
         String insert = "INSERT INTO lane (network, sender, holder)"
-                + " SELECT DISTINCT network, sender, CAST(? AS VARCHAR(36)) FROM transfer"
-                + " WHERE network = ? AND state IN ('requested', 'reserved', 'signed', 'submitted', 'mined')"
-                + " AND NOT EXISTS (SELECT 1 FROM lane"
-                + " WHERE lane.network = transfer.network AND lane.sender = transfer.sender)"
+                + " SELECT DISTINCT CAST(? AS CHAR(64)), lower(hex(sender)), CAST(? AS VARCHAR(36)) FROM sent"
+                + SentPayments.OF_NETWORK + " AND " + TransferRows.OPEN + " AND NOT EXISTS (" + CLAIM_OF_SENDER + ")"
                 + " ON CONFLICT (network, sender) DO NOTHING";
-        database.fence().write(replica, sql -> sql.update(insert, replica.value(), network.toHex()));
+        database.fence()
+                .write(replica, sql -> sql.update(insert, network.toHex(), replica.value(), network, network.toHex()));
     }
 
     @Override

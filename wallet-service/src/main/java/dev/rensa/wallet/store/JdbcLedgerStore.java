@@ -54,7 +54,6 @@ public final class JdbcLedgerStore implements LedgerStore {
         // Payments of a former chain are never packed.
         return new JdbcChainStore(database).resets(network) == 0
                 ? List.of()
-                : new SentPayments(database)
-                        .withFormer(FormerChain.MISSING_AFTER_RETURN, network.toHex(), network.toHex());
+                : new SentPayments(database).withFormer(FormerChain.MISSING_AFTER_RETURN, network, network);
     }
 }

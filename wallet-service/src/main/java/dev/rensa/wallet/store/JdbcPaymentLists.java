@@ -9,6 +9,10 @@ import dev.rensa.wallet.key.WalletId;
 import dev.rensa.wallet.listing.PaymentFilter;
 import dev.rensa.wallet.listing.PaymentLists;
 import dev.rensa.wallet.received.ReceivedPayment;
+import dev.rensa.wallet.store.record.ReceivedRows;
+import dev.rensa.wallet.store.search.IndexReader;
+import dev.rensa.wallet.store.search.ReceivedSearch;
+import dev.rensa.wallet.store.search.TransferSearch;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferId;
 import jakarta.inject.Singleton;
@@ -21,11 +25,11 @@ import org.jspecify.annotations.Nullable;
 public final class JdbcPaymentLists implements PaymentLists {
 
     private final SentPayments sent;
-    private final ReceivedPayments received;
+    private final Database database;
 
     public JdbcPaymentLists(Database database) {
         this.sent = new SentPayments(database);
-        this.received = new ReceivedPayments(database);
+        this.database = database;
     }
 
     @Override
@@ -35,18 +39,21 @@ public final class JdbcPaymentLists implements PaymentLists {
             boolean withPayouts,
             @Nullable TransferId before,
             int limit) {
-        return sent.search(filter, idempotencyKey, withPayouts, before, limit);
+        return database.snapshot(
+                sql -> new TransferSearch(new IndexReader(sql, database.dialect()), filter, idempotencyKey, withPayouts)
+                        .page(before, limit));
     }
 
     @Override
     public List<ReceivedPayment> received(
             PaymentFilter filter, @Nullable PublicKey account, @Nullable ReceivedPayment before, int limit) {
-        return received.search(filter, account, before, limit);
+        return database.snapshot(sql ->
+                new ReceivedSearch(new IndexReader(sql, database.dialect()), filter, account, before).page(limit));
     }
 
     @Override
     public Optional<ReceivedPayment> findReceived(BlockHash network, Hash id) {
-        return received.find(network, id);
+        return database.first(ReceivedRows.SELECT + ReceivedRows.BY_ID + " = ?", ReceivedRows::read, network, id);
     }
 
     @Override

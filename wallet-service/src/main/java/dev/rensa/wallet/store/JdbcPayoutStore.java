@@ -8,6 +8,8 @@ import dev.rensa.protocol.transaction.OperationKind;
 import dev.rensa.service.database.Sql;
 import dev.rensa.wallet.asset.AssetChoice;
 import dev.rensa.wallet.key.WalletId;
+import dev.rensa.wallet.store.record.AssetColumns;
+import dev.rensa.wallet.store.record.TransferRows;
 import dev.rensa.wallet.transfer.Payout;
 import dev.rensa.wallet.transfer.PayoutAsset;
 import dev.rensa.wallet.transfer.PayoutStore;
@@ -35,6 +37,9 @@ public final class JdbcPayoutStore implements PayoutStore {
             + " AS request_key, request_hash, created_at, line_count, total, chain, asset_definition, asset_kind, asset_total"
             + " FROM payout";
 
+    /** Every id is below this text, whose first character is no hexadecimal digit. */
+    private static final String ABOVE_ALL_IDS = "g";
+
     private final WalletDatabase database;
 
     public JdbcPayoutStore(WalletDatabase database) {
@@ -47,12 +52,12 @@ public final class JdbcPayoutStore implements PayoutStore {
             insert(sql, payout);
             TransitionWriter.write(sql, database, requested);
             AtomicInteger line = new AtomicInteger();
-            sql.batch(Sql.insert("payout_line", "payout_id, line, transfer_id, line_count"), requested, step -> {
+            sql.batch(Sql.insert("payout_transfer", "payout_id, line, transfer_id, line_count"), requested, step -> {
                 int count = step.after().order().lines();
                 return Sql.values(
                         payout.id().value(),
                         line.getAndAdd(count),
-                        step.after().id().value(),
+                        TransferRows.key(step.after().id()),
                         count);
             });
         });
@@ -86,15 +91,15 @@ public final class JdbcPayoutStore implements PayoutStore {
                 network.toHex(),
                 wallet.value(),
                 asset == null ? List.of() : asset.toHex(),
-                before == null ? TransferRows.ABOVE_ALL_IDS : before.value(),
+                before == null ? ABOVE_ALL_IDS : before.value(),
                 limit);
     }
 
     @Override
     public List<Transfer> lines(TransferId id, int from, int limit) {
         return database.query(
-                "SELECT " + TransferRows.SELECTED + " FROM transfer JOIN payout_line ON transfer_id = id"
-                        + " WHERE payout_id = ? AND line > ? AND line < ? AND line + COALESCE(line_count, 1) > ? ORDER BY line",
+                "SELECT " + TransferRows.SELECTED + " FROM sent JOIN payout_transfer ON transfer_id = id"
+                        + " WHERE payout_id = ? AND line > ? AND line < ? AND line + line_count > ? ORDER BY line",
                 TransferRows::read,
                 id.value(),
                 from - AssetBody.MAX_OPERATIONS,
@@ -106,8 +111,8 @@ public final class JdbcPayoutStore implements PayoutStore {
     public Map<TransferState, Integer> states(TransferId id) {
         Map<TransferState, Integer> states = new EnumMap<>(TransferState.class);
         database.query(
-                        "SELECT state, SUM(COALESCE(line_count, 1)), SUM(CASE WHEN state IN ('mined', 'final') THEN left_out END)"
-                                + " FROM transfer JOIN payout_line ON transfer_id = id WHERE payout_id = ? GROUP BY state",
+                        "SELECT state, SUM(line_count), SUM(CASE WHEN state IN ('mined', 'final') THEN left_out END)"
+                                + " FROM sent JOIN payout_transfer ON transfer_id = id WHERE payout_id = ? GROUP BY state",
                         row -> new StateCount(TransferState.ofCode(row.getString(1)), row.getInt(2), row.getInt(3)),
                         id.value())
                 .forEach(count -> {

@@ -11,6 +11,7 @@ import dev.rensa.wallet.policy.PolicyStore;
 import dev.rensa.wallet.policy.PolicyStore.Claim;
 import dev.rensa.wallet.store.limit.SpentReads;
 import dev.rensa.wallet.store.limit.SpentSums;
+import dev.rensa.wallet.store.record.AssetColumns;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;

@@ -3,10 +3,11 @@ package dev.rensa.wallet.store;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.crypto.TransactionId;
-import dev.rensa.service.database.FirstStatistics;
 import dev.rensa.service.database.Sql;
 import dev.rensa.wallet.received.Income;
 import dev.rensa.wallet.received.SearchProgress;
+import dev.rensa.wallet.store.record.TransferFlag;
+import dev.rensa.wallet.store.record.TransferRows;
 import dev.rensa.wallet.store.search.LostRows;
 import dev.rensa.wallet.transfer.BlockEffects;
 import dev.rensa.wallet.transfer.Companion;
@@ -19,7 +20,6 @@ import dev.rensa.wallet.transfer.TransferId;
 import dev.rensa.wallet.transfer.TransferRefusedException;
 import dev.rensa.wallet.transfer.TransferStore;
 import dev.rensa.wallet.transfer.Transition;
-import dev.rensa.wallet.transfer.step.StepKind;
 import jakarta.inject.Singleton;
 import java.math.BigInteger;
 import java.util.ArrayList;
@@ -36,25 +36,21 @@ import java.util.stream.Collectors;
 @Singleton
 public final class JdbcTransferStore implements TransferStore {
 
-    private static final String OPEN =
-            " WHERE network = ? AND state IN ('requested', 'reserved', 'signed', 'submitted', 'mined')";
+    private static final String OPEN = SentPayments.OF_NETWORK + " AND " + TransferRows.OPEN;
 
     private static final String RESERVING = OPEN + " AND sender = ? AND (nonce IS NULL OR nonce >= ?)";
 
-    private static final String HELD = " AND EXISTS (SELECT 1 FROM lane WHERE lane.network = transfer.network"
-            + " AND lane.sender = transfer.sender AND lane.holder = ?)";
+    private static final String HELD = " AND EXISTS (" + JdbcLeaseStore.CLAIM_OF_SENDER + " AND lane.holder = ?)";
 
     static final String ENDED =
-            " WHERE network = ? AND state IN ('failed', 'replaced', 'expired')" + " AND transaction_id IS NOT NULL";
+            SentPayments.OF_NETWORK + " AND " + TransferRows.UNPAID + " AND transaction_id IS NOT NULL";
 
     private final WalletDatabase database;
     private final SentPayments sent;
-    private final FirstStatistics statistics;
 
     public JdbcTransferStore(WalletDatabase database) {
         this.database = database;
         this.sent = new SentPayments(database);
-        this.statistics = new FirstStatistics(database, "received_payment");
     }
 
     @Override
@@ -113,26 +109,19 @@ public final class JdbcTransferStore implements TransferStore {
                 FollowedBlockRows.keep(sql, network, paidTip.get());
             }
             TransitionWriter.writeRows(sql, database, transitions);
-            new IncomeWriter(sql, database.dialect(), network, income)
-                    .write(forkHeight, connected, _ -> TransitionWriter.writeEvents(sql, transitions));
+            new IncomeWriter(sql, network, income).write(forkHeight, connected, TransitionWriter.events(transitions));
             if (forkHeight == CHAIN_RESET) {
                 FormerChain.leave(sql, database, network);
             }
             FormerChain.rejoin(sql, database, network, connected);
             JdbcChainStore.write(sql, database.listener(), network, forkHeight, effects);
         });
-        statistics.added(income.payments().size());
     }
 
     @Override
     public void recordFound(
             ReplicaId replica, BlockHash network, Income found, long tipHeight, SearchProgress progress) {
-        database.fence()
-                .write(
-                        replica,
-                        sql -> new IncomeWriter(sql, database.dialect(), network, found)
-                                .writeFound(tipHeight, progress));
-        statistics.added(found.payments().size());
+        database.fence().write(replica, sql -> new IncomeWriter(sql, network, found).writeFound(tipHeight, progress));
     }
 
     @Override
@@ -147,18 +136,15 @@ public final class JdbcTransferStore implements TransferStore {
 
     @Override
     public List<Transfer> open(BlockHash network, ReplicaId holder) {
-        return sent.withFormer(OPEN + HELD + " ORDER BY id", network.toHex(), holder.value());
+        return sent.withFormer(OPEN + HELD + " ORDER BY id", network, network.toHex(), holder.value());
     }
 
     @Override
     public List<Transfer> open(BlockHash network, Set<PublicKey> senders) {
         List<Transfer> open = new ArrayList<>();
-        for (List<String> chunk :
-                Sql.chunks(senders.stream().map(PublicKey::toHex).toList())) {
+        for (List<PublicKey> chunk : Sql.chunks(List.copyOf(senders))) {
             open.addAll(sent.withFormer(
-                    OPEN + " AND sender IN " + Sql.placeholders(chunk.size()) + " ORDER BY id",
-                    network.toHex(),
-                    chunk));
+                    OPEN + " AND sender IN " + Sql.placeholders(chunk.size()) + " ORDER BY id", network, chunk));
         }
         return open;
     }
@@ -166,25 +152,27 @@ public final class JdbcTransferStore implements TransferStore {
     @Override
     public List<Transfer> requested(BlockHash network, ReplicaId holder) {
         return sent.select(
-                " WHERE network = ? AND state = 'requested' AND COALESCE(reason_code, '') <> ?" + HELD + " ORDER BY id",
-                network.toHex(),
+                SentPayments.OF_NETWORK + " AND state = 'requested' AND COALESCE(reason_code, '') <> ?" + HELD
+                        + " ORDER BY id",
+                network,
                 Transfer.RESTORED,
+                network.toHex(),
                 holder.value());
     }
 
     @Override
     public long reservedMon(BlockHash network, PublicKey sender, long chainNextNonce) {
-        List<Object> account = List.of(network.toHex(), sender.toHex(), chainNextNonce);
+        List<Object> account = List.of(network, sender, chainNextNonce);
         // Sums in two 32-bit halves, because the total can overflow a database integer.
         BigInteger ordered = database.first(
                         "SELECT COALESCE(SUM((amount + fee) / 4294967296), 0), COALESCE(SUM((amount + fee) %"
-                                + " 4294967296), 0) FROM transfer" + RESERVING,
+                                + " 4294967296), 0) FROM sent" + RESERVING,
                         row -> BigInteger.valueOf(row.getLong(1)).shiftLeft(32).add(BigInteger.valueOf(row.getLong(2))),
                         account)
                 .orElse(BigInteger.ZERO);
         BigInteger raised = sent
                 .withFormer(
-                        RESERVING + " AND EXISTS (SELECT 1 FROM former_transaction WHERE transfer_id = transfer.id)",
+                        RESERVING + " AND EXISTS (SELECT 1 FROM replaced_transaction WHERE transfer_id = sent.id)",
                         account)
                 .stream()
                 .map(transfer -> BigInteger.valueOf(
@@ -196,33 +184,31 @@ public final class JdbcTransferStore implements TransferStore {
     @Override
     public List<PublicKey> endedSenders(BlockHash network) {
         return database.query(
-                "SELECT DISTINCT sender FROM transfer" + ENDED,
-                row -> PublicKey.fromHex(row.getString(1)),
-                network.toHex());
+                "SELECT DISTINCT sender FROM sent" + ENDED, row -> PublicKey.of(row.getBytes(1)), network);
     }
 
     @Override
     public Optional<Transfer> findEnded(BlockHash network, TransactionId transaction) {
         String condition = ENDED + " AND (transaction_id = ? OR id IN" + FormerTransactions.HOLDER + ")";
-        return sent.withFormer(condition, network.toHex(), transaction.toHex(), transaction.toHex()).stream()
+        return sent.withFormer(condition, network, transaction, transaction).stream()
                 .findFirst();
     }
 
     @Override
     public Optional<Transfer> findByFormer(BlockHash network, TransactionId former) {
-        return sent.withFormer(" WHERE id IN" + FormerTransactions.HOLDER, former.toHex()).stream()
+        return sent.withFormer(" WHERE id IN" + FormerTransactions.HOLDER, former).stream()
                 .filter(each -> each.network().equals(network))
                 .findFirst();
     }
 
     @Override
     public Map<TransferId, TransferId> payoutsOf(List<TransferId> transfers) {
-        return Sql.chunks(transfers.stream().map(TransferId::value).toList()).stream()
+        return Sql.chunks(TransferRows.keys(transfers)).stream()
                 .flatMap(ids -> database
                         .query(
-                                "SELECT transfer_id, payout_id FROM payout_line WHERE transfer_id IN "
+                                "SELECT transfer_id, payout_id FROM payout_transfer WHERE transfer_id IN "
                                         + Sql.placeholders(ids.size()),
-                                row -> Map.entry(new TransferId(row.getString(1)), new TransferId(row.getString(2))),
+                                row -> Map.entry(TransferRows.id(row.getBytes(1)), new TransferId(row.getString(2))),
                                 ids)
                         .stream())
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
@@ -231,9 +217,8 @@ public final class JdbcTransferStore implements TransferStore {
     @Override
     public List<Transfer> firstUnrecognised(TransferId payout, int limit) {
         return sent.select(
-                " WHERE id IN (SELECT transfer_id FROM payout_line WHERE payout_id = ?) AND state <> 'final'"
-                        + " AND NOT EXISTS (SELECT 1 FROM transfer_event WHERE transfer_id = transfer.id AND "
-                        + StepKind.RECOGNISED.matchesSql("cause") + ") ORDER BY id LIMIT ?",
+                " WHERE id IN (SELECT transfer_id FROM payout_transfer WHERE payout_id = ?) AND state <> 'final'"
+                        + " AND NOT " + TransferFlag.WAS_RECOGNISED.isSetSql() + " ORDER BY id LIMIT ?",
                 payout.value(),
                 limit);
     }
@@ -256,19 +241,13 @@ public final class JdbcTransferStore implements TransferStore {
     @Override
     public List<LostTransfer> lost(BlockHash network) {
         String where = OPEN + " AND state IN ('signed', 'submitted') AND " + LostRows.WAS_FINAL;
-        return database.inSnapshot(_ -> {
-            Map<TransferId, Long> heights = LostRows.lastHeights(database, where, network.toHex());
-            return heights.isEmpty()
-                    ? List.of()
-                    : sent.select(where, network.toHex()).stream()
-                            .map(each -> new LostTransfer(each, Objects.requireNonNull(heights.get(each.id()))))
-                            .toList();
-        });
+        return database.query(TransferRows.SELECT + where, LostRows::read, network);
     }
 
     @Override
     public boolean wasFinal(TransferId id) {
-        return database.number("SELECT COUNT(*) FROM transfer WHERE id = ? AND " + LostRows.WAS_FINAL, id.value()) > 0;
+        return database.number("SELECT COUNT(*) FROM sent WHERE id = ? AND " + LostRows.WAS_FINAL, TransferRows.key(id))
+                > 0;
     }
 
     @Override

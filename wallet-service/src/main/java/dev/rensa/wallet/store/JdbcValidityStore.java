@@ -6,6 +6,9 @@ import dev.rensa.service.database.Database;
 import dev.rensa.service.database.Sql;
 import dev.rensa.wallet.asset.Validity;
 import dev.rensa.wallet.asset.ValidityStore;
+import dev.rensa.wallet.store.record.SearchTerm;
+import dev.rensa.wallet.store.record.TransferChange;
+import dev.rensa.wallet.store.record.TransferRows;
 import dev.rensa.wallet.transfer.Order;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferState;
@@ -42,14 +45,13 @@ public final class JdbcValidityStore implements ValidityStore {
     private Optional<Validity> ofOpenDefinition(AssetId asset) {
         return database
                 .query(
-                        "SELECT " + TransferRows.SELECTED
-                                + " FROM transfer WHERE state IN ('requested', 'reserved', 'signed', 'submitted', 'mined')"
-                                + " AND fee >= ? AND EXISTS (SELECT 1 FROM transfer_operation"
-                                + " WHERE transfer_id = transfer.id AND asset = ?) ORDER BY id LIMIT "
+                        TransferRows.SELECT + " WHERE " + TransferRows.OPEN + " AND fee >= ? AND "
+                                + SearchTerm.ASSET.matchesSql("sent") + " ORDER BY network, id LIMIT "
                                 + MAX_OPEN_DEFINITIONS,
                         TransferRows::read,
                         OperationRules.DEFINITION_FEE.mon(),
-                        asset.toHex())
+                        asset,
+                        SearchTerm.ASSET.of(asset))
                 .stream()
                 .filter(transfer -> !transfer.isBeingCancelled())
                 .flatMap(transfer -> Stream.ofNullable(validities(transfer).get(asset)))
@@ -69,8 +71,8 @@ public final class JdbcValidityStore implements ValidityStore {
     }
 
     /** Saves the validities of definitions that have become final. A request that fails changes none. */
-    static void saveDefined(Sql sql, List<TransferRows.Change> changes) throws SQLException {
-        for (TransferRows.Change change : changes) {
+    static void saveDefined(Sql sql, List<TransferChange> changes) throws SQLException {
+        for (TransferChange change : changes) {
             if (change.after().state() == TransferState.FINAL) {
                 for (Map.Entry<AssetId, Validity> defined :
                         validities(change.after()).entrySet()) {

@@ -211,7 +211,7 @@ public final class JdbcWalletStore implements WalletStore {
     }
 
     /** An account belongs to one wallet: to the one that can pay from it, and not to the one that watched it. */
-    private void takeOver(Sql sql, Account account) throws SQLException {
+    private static void takeOver(Sql sql, Account account) throws SQLException {
         String key = account.key().toHex();
         Optional<String> watcher = sql.first(
                 "SELECT wallet_id FROM account WHERE public_key = ?"
@@ -222,8 +222,13 @@ public final class JdbcWalletStore implements WalletStore {
             return;
         }
         sql.update("DELETE FROM account WHERE public_key = ?", key);
-        ReceivedPayments.reassign(sql, database.dialect(), key, account.wallet(), account.index());
         String id = watcher.get();
+        sql.update(
+                "UPDATE received SET wallet_id = ?, account_index = ? WHERE wallet_id = ? AND recipient = ?",
+                account.wallet().value(),
+                account.index(),
+                id,
+                account.key());
         String unlessItWatchesMore = " AND NOT EXISTS (SELECT 1 FROM account WHERE account.wallet_id = ?)";
         for (String table : List.of("policy_recipient", "policy_spend", "policy")) {
             sql.update("DELETE FROM " + table + " WHERE wallet_id = ?" + unlessItWatchesMore, id, id);

@@ -1,39 +1,35 @@
 package dev.rensa.wallet.store;
 
 import dev.rensa.service.database.Sql;
+import dev.rensa.wallet.store.record.EventLog;
+import dev.rensa.wallet.store.record.LogEntry;
+import dev.rensa.wallet.store.record.StoredTransfer;
+import dev.rensa.wallet.store.record.TransferChange;
+import dev.rensa.wallet.store.record.TransferRows;
+import dev.rensa.wallet.store.record.TransferUpdates;
 import dev.rensa.wallet.store.refund.RefundRows;
 import dev.rensa.wallet.transfer.RequestTakenException;
-import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.Transition;
 import java.sql.SQLException;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /** Writes the steps of transfers with everything that belongs to them, in the caller's transaction. */
 final class TransitionWriter {
-
-    private static final String INSERT_EVENT =
-            Sql.insert("transfer_event", "transfer_id, version, at, state, actor, cause, seq, untimed");
 
     private TransitionWriter() {}
 
     static void write(Sql sql, WalletDatabase database, List<Transition> transitions) throws SQLException {
         writeRows(sql, database, transitions);
-        writeEvents(sql, transitions);
+        EventLog.append(sql, events(transitions));
     }
 
     /** Everything except the events. */
     static void writeRows(Sql sql, WalletDatabase database, List<Transition> transitions) throws SQLException {
-        List<TransferRows.Change> changes = TransferRows.changes(transitions);
+        List<TransferChange> changes = TransferChange.of(transitions);
         // Existing transfers are written first, because one may release a nonce that a new transfer uses.
-        TransferUpdates.write(
-                sql,
-                database,
-                changes.stream().filter(change -> !change.isNew()).toList());
-        insert(
-                sql,
-                database,
-                changes.stream().filter(TransferRows.Change::isNew).toList());
+        new TransferUpdates(sql, database.dialect(), database.listener())
+                .write(changes.stream().filter(change -> !change.isNew()).toList());
+        insert(sql, database, changes.stream().filter(TransferChange::isNew).toList());
         for (Transition transition : transitions) {
             String approval = transition.approval();
             if (approval != null
@@ -44,41 +40,29 @@ final class TransitionWriter {
         }
         JdbcValidityStore.saveDefined(sql, changes);
         FormerTransactions.write(sql, transitions);
-        for (TransferRows.Change change : changes) {
+        for (TransferChange change : changes) {
             RefundRows.follow(sql, database.listener(), change.after());
             database.listener().transferChanged(sql, change.after());
         }
         JdbcChainStore.deleteRecognised(sql, database.listener(), transitions);
     }
 
-    static void writeEvents(Sql sql, List<Transition> transitions) throws SQLException {
-        JdbcTransferFeed.append(sql, INSERT_EVENT, transitions, TransitionWriter::event);
+    static List<LogEntry.Sent> events(List<Transition> transitions) {
+        return transitions.stream().map(LogEntry.Sent::of).toList();
     }
 
-    private static void insert(Sql sql, WalletDatabase database, List<TransferRows.Change> changes)
-            throws SQLException {
+    private static void insert(Sql sql, WalletDatabase database, List<TransferChange> changes) throws SQLException {
         try {
-            sql.batch(TransferRows.INSERT, changes, change -> TransferRows.insertValues(change.after()));
+            TransferRows.insert(
+                    sql,
+                    changes.stream()
+                            .map(change -> new StoredTransfer(change.after(), change.steps()))
+                            .toList());
         } catch (SQLException e) {
             if (database.dialect().isDuplicate(e)) {
                 throw new RequestTakenException(e);
             }
             throw e;
         }
-        OperationRows.insertTransfers(
-                sql, changes.stream().map(TransferRows.Change::after).toList());
-    }
-
-    private static List<@Nullable Object> event(Transition transition, long sequence) {
-        Transfer after = transition.after();
-        return Sql.values(
-                after.id().value(),
-                after.version(),
-                after.status().updatedAtMillis(),
-                after.state().code(),
-                transition.actor(),
-                transition.cause(),
-                sequence,
-                1);
     }
 }

@@ -6,8 +6,8 @@ import dev.rensa.service.database.DatabaseException;
 import dev.rensa.service.database.Dialect;
 import dev.rensa.service.database.Schema;
 import dev.rensa.service.database.Sql;
+import dev.rensa.wallet.store.conversion.Conversion;
 import dev.rensa.wallet.store.listener.StoreListener;
-import dev.rensa.wallet.store.packed.PackingSwitch;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -16,7 +16,6 @@ import java.util.Map;
 import java.util.Optional;
 import javax.sql.DataSource;
 import org.flywaydb.core.Flyway;
-import org.flywaydb.core.api.exception.FlywayValidateException;
 import org.flywaydb.core.api.pattern.ValidatePattern;
 import org.jboss.logging.Logger;
 
@@ -28,7 +27,7 @@ public final class WalletDatabase extends Database {
             "SET LOCAL idle_in_transaction_session_timeout = '10s'; SET LOCAL lock_timeout = '15s'";
 
     /**
-     * PostgreSQL keeps the plans that check foreign keys. One that was made while a table was new or just packed would
+     * PostgreSQL keeps the plans that check foreign keys. One that was made while a table was new would
      * read the whole table for each row. The penalty for a scan that remains must not start the JIT compiler.
      */
     private static final String USE_INDEXES = "SET LOCAL enable_seqscan = off; SET LOCAL jit = off";
@@ -57,41 +56,45 @@ public final class WalletDatabase extends Database {
         this.listener = listener;
     }
 
+    /** Migrates a database whose free space is not known. */
+    public static void migrate(Flyway flyway, String fresh) {
+        migrate(flyway, fresh, Long.MAX_VALUE);
+    }
+
     /**
-     * Migrates the schema.
+     * Migrates the schema, and converts the payments of an older release.
      *
      * @param fresh the setting and value that select an empty database
      */
-    public static void migrate(Flyway flyway, String fresh) {
-        if (isCurrent(flyway)) {
+    public static void migrate(Flyway flyway, String fresh, long freeBytes) {
+        if (AppliedMigrations.areCurrent(flyway)) {
             return;
         }
-        choosePageSize(flyway.getConfiguration().getDataSource());
-        try {
-            migrate(flyway, fresh, List.of(PackingSwitch.MARK_PATTERN));
-        } catch (IllegalStateException e) {
-            // Without that mark, a missing migration means that an unknown version has made the database.
-            if (!(e.getCause() instanceof FlywayValidateException)
-                    || !SharingSwitch.isMarked(flyway.getConfiguration().getDataSource())) {
-                throw e;
-            }
-            migrate(flyway, fresh, List.of(PackingSwitch.MARK_PATTERN, SharingSwitch.MARK_PATTERN));
+        DataSource source = flyway.getConfiguration().getDataSource();
+        choosePageSize(source);
+        Conversion conversion = new Conversion(source);
+        if (conversion.isDue()) {
+            conversion.requireSpace(freeBytes);
+            apply(untilConversion(flyway, conversion.ignoredMigrations()), fresh);
+            conversion.run();
         }
+        apply(flyway, fresh);
     }
 
-    static boolean isCurrent(Flyway flyway) {
-        return AppliedMigrations.areCurrent(flyway, PackingSwitch.MARK_SCRIPT, SharingSwitch.MARK_SCRIPT);
-    }
-
-    private static void migrate(Flyway flyway, String fresh, List<String> marks) {
+    private static Flyway untilConversion(Flyway flyway, List<String> marks) {
         List<ValidatePattern> ignored =
                 new ArrayList<>(List.of(flyway.getConfiguration().getIgnoreMigrationPatterns()));
         marks.forEach(mark -> ignored.add(ValidatePattern.fromPattern(mark)));
+        return Flyway.configure()
+                .configuration(flyway.getConfiguration())
+                .ignoreMigrationPatterns(ignored.toArray(ValidatePattern[]::new))
+                .target(Conversion.NEW_TABLES)
+                .load();
+    }
+
+    private static void apply(Flyway flyway, String fresh) {
         Schema.migrate(
-                Flyway.configure()
-                        .configuration(flyway.getConfiguration())
-                        .ignoreMigrationPatterns(ignored.toArray(ValidatePattern[]::new))
-                        .load(),
+                flyway,
                 FIRST_RELEASE,
                 "could not migrate the wallet's database; no data was lost. If another version of the wallet created it,"
                         + " keep it and start that version to move the funds, or set " + fresh

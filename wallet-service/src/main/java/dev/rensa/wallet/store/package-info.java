@@ -13,15 +13,13 @@
 /// time. Each new entry therefore changes a page of its own. Pages of 1 KiB halve the bytes of the log. Shorter keys
 /// save only a few percent.
 ///
-/// **Old final payments are packed.** `SentPayments` and `ReceivedPayments` hide that. Every query for final rows of
-/// `transfer` or `received_payment` belongs into them, and they unpack such rows before a statement changes them. Only
-/// the feed of events, the search and the archive also read packed payments; `HouseRulesTest` keeps the others out.
+/// **Payments have one compact form.** The package `record` describes it, and `conversion` reads the older ones.
 ///
 /// **No text contains U+0000.** PostgreSQL cannot store it and SQLite can. The API rejects it, so that every
 /// wallet can move between them.
 ///
 /// **A released migration is never edited.** A test compares each with its checksum. Another test permits only
-/// statements that do not block the former release on PostgreSQL.
+/// statements that do not block the former release on PostgreSQL. The conversion is the one exception.
 @NullMarked
 package dev.rensa.wallet.store;
 

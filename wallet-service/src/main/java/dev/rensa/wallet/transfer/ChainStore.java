@@ -21,7 +21,7 @@ import java.util.Set;
  */
 public interface ChainStore {
 
-    /** Finds the requests behind transactions, also behind replaced ones. Ended and packed transfers are left out. */
+    /** Finds the requests behind transactions, also behind replaced ones. Unpaid transfers are left out. */
     Map<TransactionId, Transfer.Request> requestsOf(BlockHash network, List<Transaction> transactions);
 
     /** Stores a sale that is to be refunded. */

@@ -1,8 +1,6 @@
 package dev.rensa.wallet.transfer;
 
 import jakarta.inject.Singleton;
-import java.time.Clock;
-import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
@@ -18,23 +16,12 @@ public final class RequestLoad {
     /** So many requests keep the writer and the cores busy. */
     public static final int CROWD = 16;
 
-    /** Requests come in waves, one for each block. A peak outlasts the time between them. */
-    private static final Duration AFTER_CROWD = Duration.ofSeconds(2);
-
-    private final Clock clock;
     private final AtomicInteger requests = new AtomicInteger();
-    private volatile long crowdedMillis;
-
-    public RequestLoad(Clock clock) {
-        this.clock = clock;
-    }
 
     /** Counts a request, unless the wallet has too many. */
     public boolean tryEnter() {
         int before = requests.getAndUpdate(count -> Math.min(count + 1, MAX_REQUESTS));
-        if (isCrowded()) {
-            crowdedMillis = clock.millis();
-        }
+
         return before < MAX_REQUESTS;
     }
 
@@ -49,10 +36,5 @@ public final class RequestLoad {
     /** Whether requests queue at this moment. */
     public boolean isCrowded() {
         return requests() >= CROWD;
-    }
-
-    /** Whether requests have queued in the last seconds. */
-    public boolean isPeak() {
-        return Math.abs(clock.millis() - crowdedMillis) < AFTER_CROWD.toMillis();
     }
 }

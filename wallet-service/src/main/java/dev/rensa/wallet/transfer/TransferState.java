@@ -28,6 +28,11 @@ public enum TransferState {
         return compareTo(FINAL) < 0;
     }
 
+    /** Whether the transfer has ended without paying. */
+    public boolean isUnpaid() {
+        return compareTo(FINAL) > 0;
+    }
+
     /** Whether it has bytes that are not known to be in a canonical block. */
     public boolean isUnderWay() {
         return this == SIGNED || this == SUBMITTED;

@@ -6,7 +6,6 @@ import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.zip.CRC32;
@@ -26,19 +25,15 @@ public final class AppliedMigrations {
     /**
      * Whether the database has exactly this version's migrations, with their checksums. Flyway must decide and explain
      * every other case.
-     *
-     * @param marks the scripts of history rows that are no migrations
      */
-    public static boolean areCurrent(Flyway flyway, String... marks) {
+    public static boolean areCurrent(Flyway flyway) {
         Configuration settings = flyway.getConfiguration();
         // Only Quarkus' build lists the migrations. Flyway alone must search the class path.
         if (settings.getResourceProvider() == null || settings.getJavaMigrationClassProvider() == null) {
             return false;
         }
         try {
-            Set<Migration> applied = applied(settings);
-            applied.removeIf(row -> List.of(marks).contains(row.script()));
-            return applied.equals(built(settings));
+            return applied(settings).equals(built(settings));
         } catch (SQLException | IOException | ReflectiveOperationException _) {
             return false;
         }

@@ -137,30 +137,6 @@ public class Database {
         }
     }
 
-    /**
-     * Like {@link #writeAndGet}, for many statements that each change few rows. SQLite copies the pages that a statement
-     * changes. After one copy of more than 64 KiB, it would write all others of the transaction to a temporary file.
-     * Here they stay in memory.
-     */
-    public <T> T writeRowByRow(Call<T> call) {
-        if (isShared() || enclosing.isBound()) {
-            return writeAndGet(call);
-        }
-        try {
-            return commit(call, connection -> {
-                // A transaction keeps the setting with which it began.
-                new Sql(connection).execute("PRAGMA temp_store = MEMORY");
-                try {
-                    beginWrite(connection);
-                } finally {
-                    new Sql(connection).execute("PRAGMA temp_store = DEFAULT");
-                }
-            });
-        } catch (SQLException e) {
-            throw writeFailed(e);
-        }
-    }
-
     /** Like {@link #writeAndGet}, without a result. */
     public void write(Statements statements) {
         writeAndGet(sql -> {
@@ -245,6 +221,11 @@ public class Database {
 
     public <T> List<T> query(String statement, Sql.RowMapper<T> mapper, @Nullable Object... parameters) {
         return read(sql -> sql.query(statement, mapper, parameters));
+    }
+
+    /** For a query whose plan, if PostgreSQL stored it while a table was small, would go on reading the whole table. */
+    public <T> List<T> queryWithFreshPlan(String statement, Sql.RowMapper<T> mapper, @Nullable Object... parameters) {
+        return read(sql -> sql.queryWithFreshPlan(statement, mapper, parameters));
     }
 
     /** Waits for a query that concurrent callers share. */

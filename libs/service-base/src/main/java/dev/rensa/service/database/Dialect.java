@@ -34,6 +34,11 @@ public enum Dialect {
         return this == POSTGRESQL ? text + " COLLATE \"C\"" : text;
     }
 
+    /** An expression for the bytes of a column, followed by those of a parameter. */
+    public String appendBytes(String column) {
+        return this == POSTGRESQL ? column + " || ?" : "CAST(" + column + " || ? AS BLOB)";
+    }
+
     /** The statement that empties a table without reading its rows. */
     public String truncate(String table) {
         return truncate + table;

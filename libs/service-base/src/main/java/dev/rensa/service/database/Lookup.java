@@ -25,6 +25,7 @@ public final class Lookup<T> {
     private final Database database;
     private final String start;
     private final String keyName;
+    private final String placeholder;
     private final String single;
     private final Sql.RowMapper<T> mapper;
     private final SharedReads<String, List<T>> shared;
@@ -37,11 +38,28 @@ public final class Lookup<T> {
      * @param mapper makes immutable values, because callers may share them
      */
     public Lookup(Database database, String select, String keyColumn, Sql.RowMapper<T> mapper) {
+        this(database, select, keyColumn, "?", keyColumn.substring(keyColumn.indexOf('.') + 1), mapper);
+    }
+
+    /**
+     * The same for a column that is no text.
+     *
+     * @param placeholder an expression that turns a key into the column's type
+     * @param keyName the label under which the query selects the key as text
+     */
+    public Lookup(
+            Database database,
+            String select,
+            String keyColumn,
+            String placeholder,
+            String keyName,
+            Sql.RowMapper<T> mapper) {
         this.database = database;
         this.start = select + " WHERE " + keyColumn + " IN ";
-        this.keyName = keyColumn.substring(keyColumn.indexOf('.') + 1);
+        this.keyName = keyName;
+        this.placeholder = placeholder;
         // With "= ?", SQLite would prepare a join again for each value.
-        this.single = start + "(?)";
+        this.single = statement(1);
         this.mapper = mapper;
         this.shared = new SharedReads<>(database.isShared() ? Sql.MAX_LIST : SQLITE_KEYS, this::readAll);
     }
@@ -61,6 +79,10 @@ public final class Lookup<T> {
         return rows(key).stream().findFirst();
     }
 
+    private String statement(int keys) {
+        return start + Sql.placeholders(keys).replace("?", placeholder);
+    }
+
     private List<T> readOne(String key) {
         return database.query(single, mapper, key);
     }
@@ -78,11 +100,11 @@ public final class Lookup<T> {
     private List<Boolean> query(Sql sql, List<String> keys, Sql.RowMapper<Boolean> add) throws SQLException {
         if (database.isShared()) {
             // A plan that was stored while the table was small would go on reading the whole table.
-            return sql.queryWithFreshPlan(start + Sql.placeholders(keys.size()), add, keys);
+            return sql.queryWithFreshPlan(statement(keys.size()), add, keys);
         }
         if (keys.size() >= MIN_SQLITE_KEYS) {
             List<String> padding = Collections.nCopies(SQLITE_KEYS - keys.size(), keys.getFirst());
-            return sql.query(start + Sql.placeholders(SQLITE_KEYS), add, keys, padding);
+            return sql.query(statement(SQLITE_KEYS), add, keys, padding);
         }
         List<Boolean> added = new ArrayList<>();
         for (String key : keys) {

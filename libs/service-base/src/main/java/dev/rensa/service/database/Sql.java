@@ -1,5 +1,6 @@
 package dev.rensa.service.database;
 
+import dev.rensa.protocol.crypto.Bytes32;
 import java.sql.Connection;
 import java.sql.JDBCType;
 import java.sql.PreparedStatement;
@@ -20,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 import org.postgresql.PGStatement;
 
 /**
- * Runs statements on a connection that the caller owns. A parameter is a text, a whole number, bytes or null. A
+ * Runs statements on a connection that the caller owns. A parameter is a text, a whole number, bytes, a hash, a key or null. A
  * collection stands for its elements, as in {@code "id IN " + Sql.placeholders(ids.size())}.
  */
 public final class Sql {
@@ -244,6 +245,7 @@ public final class Sql {
                 case Long number -> statement.setLong(++index, number);
                 case Integer number -> statement.setInt(++index, number);
                 case byte[] bytes -> statement.setBytes(++index, bytes);
+                case Bytes32 fixed -> statement.setBytes(++index, fixed.toBytes());
                 case String[] array -> statement.setObject(++index, array);
                 case JDBCType type -> statement.setNull(++index, type.getVendorTypeNumber());
                 case Collection<?> elements -> index = bindAfter(statement, index, elements);

@@ -25,9 +25,6 @@ public interface EarningStore {
     /** Whether sharing is switched on. */
     boolean mayShare();
 
-    /** Keeps the versions that misread shared earnings from this database for good. False while one is running. */
-    boolean shutOutOlderVersions();
-
     /** Those of these sales that are paid, wait for their points, and have met no refund, refusal or restore. */
     List<Sale.Terms> shareable(List<Sale.Terms> sales);
 

@@ -140,10 +140,9 @@ final class SharedEarnings {
     }
 
     private void order(Network network, List<AssetOperation> group) {
-        if (store.shutOutOlderVersions()) {
-            BackgroundOrders.refusal("shared earnings", () -> give(network, group))
-                    .ifPresent(refusal -> LOG.debugf("earnings are ordered one by one: %s", refusal.detail()));
-        }
+
+        BackgroundOrders.refusal("shared earnings", () -> give(network, group))
+                .ifPresent(refusal -> LOG.debugf("earnings are ordered one by one: %s", refusal.detail()));
     }
 
     private void give(Network network, List<AssetOperation> group) {

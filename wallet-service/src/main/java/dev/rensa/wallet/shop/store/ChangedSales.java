@@ -2,13 +2,14 @@ package dev.rensa.wallet.shop.store;
 
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.service.database.Sql;
-import dev.rensa.wallet.asset.OperationList;
 import dev.rensa.wallet.shop.sale.EarningKeys;
 import dev.rensa.wallet.shop.sale.Sale;
+import dev.rensa.wallet.transfer.Order;
+import dev.rensa.wallet.transfer.Transfer;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Function;
+import java.util.Objects;
 
 /** Lets sales be counted again whose transfers change after they had ended. Runs in the caller's transaction. */
 final class ChangedSales {
@@ -18,31 +19,27 @@ final class ChangedSales {
     private ChangedSales() {}
 
     /**
-     * No index leads from a transfer to its sale, but its idempotency key has the sale's id as the second word.
-     *
-     * @param decoder reads the operations of shared earnings, whose memos name their sales
+     * No index leads from a transfer to its sale, but its idempotency key has the sale's id as the second word. The memos
+     * of shared earnings name their sales.
      */
-    static void ofTransfers(Sql sql, String condition, List<?> parameters, Function<String, OperationList> decoder)
-            throws SQLException {
+    static void ofTransfers(Sql sql, List<Transfer> transfers) throws SQLException {
         List<String> sales = new ArrayList<>();
         List<String> others = new ArrayList<>();
-        sql.forEach(
-                "SELECT id, COALESCE(idempotency_key, former_key, ''), network, operations FROM transfer"
-                        + " WHERE operations IS NOT NULL AND " + condition,
-                row -> {
-                    String key = row.getString(2);
-                    if (key.startsWith(Sale.SPENDING_KEY) || key.startsWith(Sale.EARNING_KEY)) {
-                        sales.add(key.split(" ", -1)[1]);
-                    } else if (EarningKeys.isShared(key)) {
-                        BlockHash network = BlockHash.fromHex(row.getString(3));
-                        OperationList list = decoder.apply(row.getString(4));
-                        sales.addAll(ForgottenEarningRows.lines(network, list.requested())
-                                .keySet());
-                    } else {
-                        others.add(row.getString(1));
-                    }
-                },
-                parameters);
+        for (Transfer transfer : transfers) {
+            if (!(transfer.order() instanceof Order.Assets assets)) {
+                continue;
+            }
+            String key = Objects.requireNonNullElse(transfer.request().idempotencyKey(), "");
+            if (key.startsWith(Sale.SPENDING_KEY) || key.startsWith(Sale.EARNING_KEY)) {
+                sales.add(key.split(" ", -1)[1]);
+            } else if (EarningKeys.isShared(key)) {
+                sales.addAll(ForgottenEarningRows.lines(
+                                transfer.network(), assets.operations().requested())
+                        .keySet());
+            } else {
+                others.add(transfer.id().value());
+            }
+        }
         for (List<String> ids : Sql.chunks(others)) {
             sales.addAll(sql.query(
                     "SELECT sale_id FROM sale_refund WHERE transfer_id IN " + Sql.placeholders(ids.size()),

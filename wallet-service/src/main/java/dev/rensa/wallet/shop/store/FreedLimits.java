@@ -60,8 +60,8 @@ final class FreedLimits {
     private static List<String> troubled(Database database, SaleStore.Tally tally) {
         return database.query(
                 "SELECT CAST(id AS TEXT) FROM sale WHERE day = ? AND (earn_code IS NOT NULL OR parts IS NOT NULL)"
-                        + " UNION SELECT SUBSTR(COALESCE(idempotency_key, former_key, ''), 6, 32) FROM transfer"
-                        + " WHERE id >= ? AND state" + FAILED,
+                        + " UNION SELECT SUBSTR(COALESCE(idempotency_key, former_key, ''), 6, 32) FROM sent"
+                        + " WHERE id >= unhex(?) AND state" + FAILED,
                 row -> row.getString(1),
                 tally.day().number(),
                 TransferId.lowestAt(firstMillis(database, tally) - CLOCK_MARGIN_MILLIS)

@@ -8,7 +8,6 @@ import dev.rensa.service.database.Sql;
 import dev.rensa.wallet.problem.WalletProblem;
 import dev.rensa.wallet.shop.sale.EarningStore;
 import dev.rensa.wallet.shop.sale.Sale;
-import dev.rensa.wallet.store.SharingSwitch;
 import dev.rensa.wallet.transfer.Companion;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferId;
@@ -31,10 +30,11 @@ public final class JdbcEarningStore implements EarningStore {
     private static final String SHAREABLE = """
             SELECT id || holder || at FROM sale WHERE earn_transfer IS NULL AND earn_code IS NULL
             AND NOT EXISTS (SELECT 1 FROM found_earning WHERE sale_id = sale.id)
-            AND (SELECT state FROM transfer AS s WHERE s.id = spend_transfer AND COALESCE(s.chain, 0) = 0
-                AND NOT EXISTS (SELECT 1 FROM former_transaction WHERE transfer_id = s.id)
+            AND (SELECT state FROM sent AS s WHERE s.id = unhex(spend_transfer) AND s.chain = 0
+                AND NOT EXISTS (SELECT 1 FROM replaced_transaction WHERE transfer_id = s.id)
                 AND NOT EXISTS (SELECT 1 FROM mined_refund AS m
-                    WHERE m.network = sale.network AND m.asset = sale.asset AND m.sale = s.transaction_id)
+                    WHERE m.network = sale.network AND m.asset = sale.asset
+                    AND m.sale = CAST(lower(hex(s.transaction_id)) AS CHAR(64)))
             ) = 'final' AND id IN
             """;
 
@@ -49,11 +49,9 @@ public final class JdbcEarningStore implements EarningStore {
         return database.number("SELECT shared FROM earning_mode") == 1;
     }
 
-    @Override
-    public boolean shutOutOlderVersions() {
-        return database.number(SharingSwitch.ADMITS_OLDER) == 0
-                || (database.number(SharingSwitch.OLDER_REPLICA) == 0
-                        && database.writeAndGet(SharingSwitch::shutOutOlderVersions));
+    /** Switches shared earnings on or off for all replicas. */
+    public void setSharing(boolean shared) {
+        database.update("UPDATE earning_mode SET shared = ?", shared ? 1 : 0);
     }
 
     /** Holder and time are compared, because another sale may have got the order number after a failover. */

@@ -8,6 +8,7 @@ import dev.rensa.wallet.shop.sale.Sale;
 import dev.rensa.wallet.shop.sale.totals.SaleCount;
 import dev.rensa.wallet.shop.sale.totals.TillDay;
 import dev.rensa.wallet.shop.sale.totals.TotalsStore;
+import dev.rensa.wallet.store.record.TransferRows;
 import dev.rensa.wallet.transfer.FollowedBlock;
 import dev.rensa.wallet.transfer.TransferId;
 import jakarta.inject.Singleton;
@@ -193,15 +194,12 @@ public final class JdbcTotalsStore implements TotalsStore {
     @Override
     public Map<TransferId, FollowedBlock> blocksOf(List<TransferId> transfers) {
         Map<TransferId, FollowedBlock> blocks = new HashMap<>();
-        for (List<String> ids :
-                Sql.chunks(transfers.stream().map(TransferId::value).toList())) {
-            String query = "SELECT id, height, block FROM transfer WHERE block IS NOT NULL AND id IN "
+        for (List<byte[]> ids : Sql.chunks(TransferRows.keys(transfers))) {
+            String query = "SELECT id, height, block FROM sent WHERE block IS NOT NULL AND id IN "
                     + Sql.placeholders(ids.size());
             Sql.RowMapper<Map.Entry<TransferId, FollowedBlock>> mapper = row -> Map.entry(
-                    new TransferId(row.getString(1)),
-                    new FollowedBlock(row.getLong(2), BlockHash.fromHex(row.getString(3))));
-            database.inSnapshot(sql -> sql.queryWithFreshPlan(query, mapper, ids))
-                    .forEach(it -> blocks.put(it.getKey(), it.getValue()));
+                    TransferRows.id(row.getBytes(1)), new FollowedBlock(row.getLong(2), BlockHash.of(row.getBytes(3))));
+            database.queryWithFreshPlan(query, mapper, ids).forEach(it -> blocks.put(it.getKey(), it.getValue()));
         }
         return blocks;
     }

@@ -22,30 +22,27 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Reads sales and refunds together with the states of their transfers. A transfer without a row is packed, and only
- * final transfers of the current chain are packed. So one statement is enough, and it reads no packed data.
- */
+/** Reads sales and refunds together with the states of their transfers, in one statement. */
 final class SaleRows {
 
     /** The parts of a divided sale as one text. Commas separate the parts, and spaces their fields. */
     private static final String PARTS = "CASE WHEN sale.parts IS NOT NULL THEN (SELECT string_agg("
-            + "part.units || ' ' || part.transfer_id || ' ' || COALESCE(p.state, 'final') || ' '"
-            + " || COALESCE(p.chain, 0) || ' ' || COALESCE(p.reason_code, ''), ',' ORDER BY part.number)"
-            + " FROM sale_part AS part LEFT JOIN transfer AS p ON p.id = part.transfer_id"
+            + "part.units || ' ' || part.transfer_id || ' ' || p.state || ' '"
+            + " || p.chain || ' ' || COALESCE(p.reason_code, ''), ',' ORDER BY part.number)"
+            + " FROM sale_part AS part JOIN sent AS p ON p.id = unhex(part.transfer_id)"
             + " WHERE part.sale_id = sale.id) END AS part_list";
 
     static final String SALES =
             "SELECT sale.id, sale.network, sale.shop, till, order_number, sale.wallet_id, holder, sale.asset,"
                     + " day, sale.at, spent, earned, spend_transfer, earn_transfer, earn_code, earn_reason, "
                     + "cancelled_at, check_at, " + PARTS + ", " + columns("s")
-                    + ", " + columns("e") + " FROM sale LEFT JOIN transfer AS s ON s.id = spend_transfer"
-                    + " LEFT JOIN transfer AS e ON e.id = earn_transfer";
+                    + ", " + columns("e") + " FROM sale LEFT JOIN sent AS s ON s.id = unhex(spend_transfer)"
+                    + " LEFT JOIN sent AS e ON e.id = unhex(earn_transfer)";
 
     static final String REFUNDS = "SELECT sale_id, sale_refund.id, sale_refund.day, sale_refund.at, request, refunded,"
             + " taken_back, kept, number, transfer_id, owed, settled, expired, shift, lapsed, part_of, rest_spent,"
             + " rest_earned, found_in, paid_to, failure_code, failure, " + columns("r")
-            + " FROM sale_refund LEFT JOIN transfer AS r ON r.id = transfer_id";
+            + " FROM sale_refund LEFT JOIN sent AS r ON r.id = unhex(transfer_id)";
 
     private SaleRows() {}
 
@@ -154,8 +151,8 @@ final class SaleRows {
     }
 
     private static SaleStep step(
-            TransferId transfer, @Nullable String stored, int chain, @Nullable String code, @Nullable String detail) {
-        TransferState state = stored == null ? TransferState.FINAL : TransferState.ofCode(stored);
+            TransferId transfer, String stored, int chain, @Nullable String code, @Nullable String detail) {
+        TransferState state = TransferState.ofCode(stored);
         if (state == TransferState.FINAL) {
             return chain < 0
                     ? new SaleStep(

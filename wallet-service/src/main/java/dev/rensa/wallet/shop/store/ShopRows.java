@@ -6,7 +6,6 @@ import dev.rensa.protocol.crypto.TransactionId;
 import dev.rensa.protocol.state.StandingKey;
 import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.service.database.Sql;
-import dev.rensa.wallet.asset.OperationList;
 import dev.rensa.wallet.shop.sale.SaleRefund;
 import dev.rensa.wallet.store.listener.StoreListener;
 import dev.rensa.wallet.transfer.BlockEffects;
@@ -14,7 +13,6 @@ import dev.rensa.wallet.transfer.LostTransfer;
 import dev.rensa.wallet.transfer.Transfer;
 import java.sql.SQLException;
 import java.util.List;
-import java.util.function.Function;
 
 /** Keeps the shop's tables in step with transfers and blocks. */
 public final class ShopRows implements StoreListener {
@@ -30,10 +28,8 @@ public final class ShopRows implements StoreListener {
     }
 
     @Override
-    public void endedTransfersChange(
-            Sql sql, String condition, List<?> parameters, Function<String, OperationList> decoder)
-            throws SQLException {
-        ChangedSales.ofTransfers(sql, condition, parameters, decoder);
+    public void endedTransfersChange(Sql sql, List<Transfer> transfers) throws SQLException {
+        ChangedSales.ofTransfers(sql, transfers);
     }
 
     @Override

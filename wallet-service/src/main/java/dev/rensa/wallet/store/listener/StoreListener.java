@@ -4,12 +4,10 @@ import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.TransactionId;
 import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.service.database.Sql;
-import dev.rensa.wallet.asset.OperationList;
 import dev.rensa.wallet.transfer.BlockEffects;
 import dev.rensa.wallet.transfer.Transfer;
 import java.sql.SQLException;
 import java.util.List;
-import java.util.function.Function;
 
 /** Keeps the tables of an application in step with the transfers. Each call runs in the transaction of its cause. */
 public interface StoreListener {
@@ -22,15 +20,8 @@ public interface StoreListener {
     /** A transfer has taken a forgotten transaction. */
     default void transferRecognised(Sql sql, Transfer transfer, Transaction forgottenTransaction) throws SQLException {}
 
-    /**
-     * Transfers are about to change although they have ended.
-     *
-     * @param condition selects their rows
-     * @param decoder reads their column of operations
-     */
-    default void endedTransfersChange(
-            Sql sql, String condition, List<?> parameters, Function<String, OperationList> decoder)
-            throws SQLException {}
+    /** Transfers are about to change although they have ended. */
+    default void endedTransfersChange(Sql sql, List<Transfer> transfers) throws SQLException {}
 
     /** Whether the application has a record of a transfer's reversals, so that it need not look them up. */
     default boolean recordsReversalsOf(Transfer transfer) {

@@ -3,11 +3,15 @@ package dev.rensa.wallet.store.search;
 import dev.rensa.protocol.crypto.Bytes32;
 import dev.rensa.service.database.Dialect;
 import dev.rensa.service.database.Sql;
+import dev.rensa.wallet.listing.PaymentFilter;
+import dev.rensa.wallet.store.record.NetworkNumbers;
+import dev.rensa.wallet.store.record.SearchTerm;
 import java.sql.SQLException;
-import java.util.HashMap;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
+import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
 
 /** Runs the queries of one search. */
 public final class IndexReader {
@@ -15,8 +19,8 @@ public final class IndexReader {
     /** So many rows are read and sorted faster than another index is worth. */
     private static final int FEW = 1_000;
 
-    /** Digits of a key or an asset's id that the indexes contain. */
-    private static final int DIGITS = 8;
+    /** Bytes of a key or an asset's id that the indexes contain. */
+    private static final int PREFIX_BYTES = 4;
 
     private final Sql sql;
     private final Dialect dialect;
@@ -31,12 +35,29 @@ public final class IndexReader {
         return dialect == Dialect.SQLITE ? table + " INDEXED BY " + index : table;
     }
 
-    /** The condition that lets the index of a column with hexadecimal digits be used. */
-    static Conditions startsAs(String column, Bytes32 value) {
-        return new Conditions()
-                .and(
-                        "substr(" + column + ", 1, " + DIGITS + ") = ?",
-                        value.toHex().substring(0, DIGITS));
+    /** The condition that lets the index of a term's column be used. */
+    static Conditions indexed(SearchTerm term, Object value) {
+        String column = term.column();
+        return value instanceof Bytes32 fixed
+                ? new Conditions()
+                        .and(
+                                "substr(%1$s, 1, %2$d) = ? AND %1$s IS NOT NULL".formatted(column, PREFIX_BYTES),
+                                Arrays.copyOf(fixed.toBytes(), PREFIX_BYTES))
+                : new Conditions().and(column + " <> '' AND " + column + " = ?", value);
+    }
+
+    /** Adds the conditions that both lists have. */
+    static Conditions matching(Conditions where, String table, PaymentFilter filter) {
+        where.and(table + "." + NetworkNumbers.MATCHES, filter.network()).among(table + ".wallet_id", filter.wallets());
+        BiConsumer<SearchTerm, @Nullable Object> require = (term, value) -> {
+            if (value != null) {
+                where.and(term.matchesSql(table), value, term.of(value));
+            }
+        };
+        require.accept(SearchTerm.MEMO, filter.memo());
+        require.accept(SearchTerm.COUNTERPARTY, filter.counterparty());
+        require.accept(SearchTerm.ASSET, filter.assets().asset());
+        return filter.assets().withAssets() ? where : where.and(table + ".asset IS NULL");
     }
 
     boolean hasFew(String from, Conditions where) throws SQLException {
@@ -49,17 +70,12 @@ public final class IndexReader {
         return sql.queryWithFreshPlan(select + where.where() + end, mapper, where.parameters());
     }
 
-    /** The rows in the order of their ids. The query ends with the column of the id. */
-    public <T> List<T> rows(String query, List<String> first, List<String> ids, Sql.RowMapper<T> mapper)
-            throws SQLException {
-        Map<String, T> rows = new HashMap<>();
-        for (List<String> chunk : Sql.chunks(ids)) {
-            sql.forEach(
-                    query + " IN " + Sql.placeholders(chunk.size()),
-                    row -> rows.put(row.getString("id"), mapper.map(row)),
-                    first,
-                    chunk);
+    /** The rows with some ids, in no particular order. The query ends with the column of the id. */
+    <T> List<T> rows(String query, List<?> first, List<byte[]> ids, Sql.RowMapper<T> mapper) throws SQLException {
+        List<T> rows = new ArrayList<>();
+        for (List<byte[]> chunk : Sql.chunks(ids)) {
+            rows.addAll(sql.queryWithFreshPlan(query + " IN " + Sql.placeholders(chunk.size()), mapper, first, chunk));
         }
-        return ids.stream().map(id -> Objects.requireNonNull(rows.get(id))).toList();
+        return rows;
     }
 }

@@ -6,8 +6,12 @@ import dev.rensa.service.books.BookPeriod;
 import dev.rensa.wallet.listing.PaymentFilter;
 import dev.rensa.wallet.received.ReceivedPayment;
 import dev.rensa.wallet.received.ReceivedState;
+import dev.rensa.wallet.store.record.ReceivedRows;
+import dev.rensa.wallet.store.record.SearchTerm;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.NavigableSet;
 import java.util.TreeSet;
@@ -16,23 +20,22 @@ import org.jspecify.annotations.Nullable;
 /** One search for received payments. */
 public final class ReceivedSearch {
 
-    private static final String TABLE = "received_payment AS p";
-    private static final String OPERATION = "(SELECT 1 FROM received_operation AS own"
-            + " WHERE own.network = p.network AND own.payment_id = p.id AND own.%s = ? LIMIT 1) = 1";
+    /** The order of the ledger. */
+    public static final Comparator<ReceivedPayment> ORDER = Comparator.comparingInt(ReceivedPayment::chain)
+            .thenComparingLong(ReceivedPayment::height)
+            .thenComparingInt(ReceivedPayment::position)
+            .thenComparing(payment -> payment.id().toHex());
 
-    private static final Comparator<Place> ORDER = Comparator.comparingInt(Place::chain)
+    private static final String TABLE = "received";
+    private static final Comparator<Place> PLACES = Comparator.comparingInt(Place::chain)
             .thenComparingLong(Place::height)
             .thenComparingInt(Place::position)
             .thenComparing(Place::id);
 
     private record Place(int chain, long height, int position, String id) {}
 
-    /**
-     * An index, and the conditions that select its rows.
-     *
-     * @param repeats whether a payment can have several rows. Only then DISTINCT is used, for which SQLite sorts all rows
-     */
-    private record Source(String from, Conditions where, boolean repeats) {}
+    /** An index, and the conditions that select its rows. */
+    private record Source(String from, Conditions where) {}
 
     private final IndexReader reader;
     private final PaymentFilter filter;
@@ -47,8 +50,17 @@ public final class ReceivedSearch {
         this.before = before;
     }
 
-    /** The ids of the page, in its order. */
-    public List<String> ids(int limit) throws SQLException {
+    /** The latest payments first. */
+    public List<ReceivedPayment> page(int limit) throws SQLException {
+        List<byte[]> ids = ids(limit).stream().map(HexFormat.of()::parseHex).toList();
+        return reader
+                .rows(ReceivedRows.SELECT + ReceivedRows.BY_ID, List.of(filter.network()), ids, ReceivedRows::read)
+                .stream()
+                .sorted(ORDER.reversed())
+                .toList();
+    }
+
+    private List<String> ids(int limit) throws SQLException {
         boolean hasPeriod = filter.period().hasStart() || filter.period().hasEnd();
         boolean isSmall = (hasPeriod || !selective().isEmpty()) && hasFewPayments();
         if (!hasPeriod || isSmall || filter.memo() != null) {
@@ -72,14 +84,17 @@ public final class ReceivedSearch {
     /** A bound is a chain and a height, or empty. */
     private List<String> page(boolean isSmall, List<Long> lowest, List<Long> highest, int limit) throws SQLException {
         List<Source> selective = isSmall ? List.of() : selective();
-        NavigableSet<Place> places = new TreeSet<>(ORDER.reversed());
+        NavigableSet<Place> places = new TreeSet<>(PLACES.reversed());
         for (Source source : selective.isEmpty() ? byOwner() : selective) {
             places.addAll(reader.query(
-                    (source.repeats() ? "SELECT DISTINCT" : "SELECT") + " chain, height, p.position, id FROM "
-                            + source.from(),
+                    "SELECT chain, height, position, id FROM " + source.from(),
                     withFilters(withRange(source.where(), lowest, highest)),
-                    " ORDER BY chain DESC, height DESC, p.position DESC, id DESC LIMIT " + limit,
-                    row -> new Place(row.getInt(1), row.getLong(2), row.getInt(3), row.getString(4))));
+                    " ORDER BY chain DESC, height DESC, position DESC, id DESC LIMIT " + limit,
+                    row -> new Place(
+                            row.getInt(1),
+                            row.getLong(2),
+                            row.getInt(3),
+                            HexFormat.of().formatHex(row.getBytes(4)))));
         }
         return places.stream().limit(limit).map(Place::id).toList();
     }
@@ -87,10 +102,8 @@ public final class ReceivedSearch {
     private boolean hasFewPayments() throws SQLException {
         return !filter.wallets().isEmpty()
                 && reader.hasFew(
-                        reader.through(TABLE, "received_by_wallet"),
-                        new Conditions()
-                                .and("network = ?", filter.network().toHex())
-                                .among("wallet_id", filter.wallets()));
+                        reader.through(TABLE, "received_by_account"),
+                        new Conditions().among("wallet_id", filter.wallets()));
     }
 
     private boolean hasManyLater() throws SQLException {
@@ -110,15 +123,27 @@ public final class ReceivedSearch {
         return rows.isEmpty() ? List.of() : rows.getFirst();
     }
 
-    private List<Source> byOwner() {
+    /** Most wallets have one account, so only the payments to further accounts are also in the index of wallets. */
+    private List<Source> byOwner() throws SQLException {
         if (account != null) {
-            return List.of(payments("received_by_account", new Conditions()));
+            return reader.query(
+                    "SELECT wallet_id, account_index FROM account",
+                    new Conditions().and("public_key = ?", account.toHex()),
+                    "",
+                    row -> ofAccount(row.getString(1), row.getInt(2)));
         }
-        return filter.wallets().isEmpty()
-                ? List.of(payments("received_in_order", new Conditions()))
-                : filter.wallets().stream()
-                        .map(wallet -> payments("received_by_wallet", new Conditions().and("wallet_id = ?", wallet)))
-                        .toList();
+        List<Source> sources = new ArrayList<>();
+        for (String wallet : filter.wallets()) {
+            sources.add(ofAccount(wallet, 0));
+            sources.add(payments(
+                    "received_by_wallet", new Conditions().and("wallet_id = ? AND account_index > 0", wallet)));
+        }
+        return sources.isEmpty() ? List.of(payments("received_in_order", new Conditions())) : sources;
+    }
+
+    private Source ofAccount(String wallet, int index) {
+        return payments(
+                "received_by_account", new Conditions().and("wallet_id = ? AND account_index = ?", wallet, index));
     }
 
     /** The indexes of the most selective filter; none if no filter has one. */
@@ -127,11 +152,7 @@ public final class ReceivedSearch {
         PublicKey sender = filter.counterparty();
         AssetId asset = filter.assets().asset();
         if (memo != null) {
-            Source first = payments("received_by_memo", new Conditions().and("memo <> '' AND memo = ?", memo));
-            Conditions later = new Conditions().and("op.memo <> '' AND op.position > 0 AND op.memo = ?", memo);
-            return filter.assets().withAssets()
-                    ? List.of(first, operations("received_operation_by_memo", later))
-                    : List.of(first);
+            return byTerm(SearchTerm.MEMO, memo);
         }
         if (ReceivedState.MINED.code().equals(filter.state())) {
             return List.of(payments("received_unsettled", new Conditions().and("state = 'mined'")));
@@ -140,27 +161,28 @@ public final class ReceivedSearch {
             return List.of(payments("received_orphaned", new Conditions().and("state = 'orphaned'")));
         }
         if (sender != null) {
-            return List.of(payments("received_by_sender", IndexReader.startsAs("sender", sender)));
+            return List.of(payments("received_by_counterparty", IndexReader.indexed(SearchTerm.COUNTERPARTY, sender)));
         }
-        // This index is not in the order of the list. A frequent asset is found soon without it.
-        String byAsset = "received_operation_by_asset";
+        // Further terms are not in the order of the list. An asset that is frequent among them is found soon without
+        // them.
         return asset != null
-                        && reader.hasFew(
-                                reader.through("received_operation", byAsset), IndexReader.startsAs("asset", asset))
-                ? List.of(operations(byAsset, IndexReader.startsAs("op.asset", asset)))
+                        && account == null
+                        && reader.hasFew("received_term", new Conditions().and("term = ?", SearchTerm.ASSET.of(asset)))
+                ? byTerm(SearchTerm.ASSET, asset)
                 : List.of();
     }
 
     private Source payments(String index, Conditions where) {
-        return new Source(reader.through(TABLE, index), where, false);
+        return new Source(reader.through(TABLE, index), where);
     }
 
     /** SQLite keeps the order of a cross join. */
-    private Source operations(String index, Conditions where) {
-        return new Source(
-                reader.through("received_operation AS op", index) + " CROSS JOIN " + TABLE,
-                where.and("p.network = op.network AND p.id = op.payment_id"),
-                true);
+    private List<Source> byTerm(SearchTerm term, Object value) {
+        Source rows = payments("received_by_" + term.column(), IndexReader.indexed(term, value));
+        Source further = new Source(
+                "received_term CROSS JOIN " + reader.through(TABLE, "sqlite_autoindex_received_1"),
+                new Conditions().and("term = ? AND id = payment", term.of(value)));
+        return filter.assets().withAssets() ? List.of(rows, further) : List.of(rows);
     }
 
     /** An index is read between one upper and one lower bound. */
@@ -168,12 +190,12 @@ public final class ReceivedSearch {
         if (before != null) {
             // PostgreSQL estimates from the first column only. With "<" it would expect no row, and sort them all.
             where.and(
-                    "(chain, height, p.position, id) <= (?, ?, ?, ?) AND id <> ?",
+                    "(chain, height, position, id) <= (?, ?, ?, ?) AND id <> ?",
                     before.chain(),
                     before.height(),
                     before.position(),
-                    before.id().toHex(),
-                    before.id().toHex());
+                    before.id(),
+                    before.id());
         } else if (!highest.isEmpty()) {
             where.and("(chain, height) <= (?, ?)", highest);
         }
@@ -181,20 +203,9 @@ public final class ReceivedSearch {
     }
 
     private Conditions withFilters(Conditions where) {
-        PublicKey sender = filter.counterparty();
-        String memo = filter.memo();
-        AssetId asset = filter.assets().asset();
-        inPeriod(where)
-                .and("p.network = ?", filter.network().toHex())
-                .among("wallet_id", filter.wallets())
-                .ifGiven("recipient = ?", account == null ? null : account.toHex())
-                .ifGiven("sender = ?", sender == null ? null : sender.toHex())
-                .ifGiven("state = ?", filter.state())
-                .ifGiven(OPERATION.formatted("asset"), asset == null ? null : asset.toHex());
-        if (!filter.assets().withAssets()) {
-            return where.and("operations IS NULL").ifGiven("p.memo = ?", memo);
-        }
-        return memo == null ? where : where.and("(p.memo = ? OR " + OPERATION.formatted("memo") + ")", memo, memo);
+        return IndexReader.matching(inPeriod(where), TABLE, filter)
+                .ifGiven("recipient = ?", account)
+                .ifGiven("state = ?", filter.state());
     }
 
     private Conditions inPeriod(Conditions where) {

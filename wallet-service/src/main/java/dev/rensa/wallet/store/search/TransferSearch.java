@@ -2,14 +2,19 @@ package dev.rensa.wallet.store.search;
 
 import dev.rensa.protocol.asset.AssetId;
 import dev.rensa.protocol.crypto.PublicKey;
-import dev.rensa.wallet.asset.AssetChoice;
 import dev.rensa.wallet.listing.PaymentFilter;
+import dev.rensa.wallet.store.record.NetworkNumbers;
+import dev.rensa.wallet.store.record.SearchTerm;
+import dev.rensa.wallet.store.record.TransferRows;
 import dev.rensa.wallet.transfer.LostTransfer;
+import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferId;
 import dev.rensa.wallet.transfer.TransferState;
 import java.sql.SQLException;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.NavigableSet;
 import java.util.TreeSet;
@@ -18,11 +23,8 @@ import org.jspecify.annotations.Nullable;
 /** One search for transfers. Their ids are in the order of their acceptance, so a period is a range of ids. */
 public final class TransferSearch {
 
-    private static final String PRIMARY_KEY = "sqlite_autoindex_transfer_1";
-    private static final String OPEN = "state IN ('requested', 'reserved', 'signed', 'submitted', 'mined')";
-    private static final String UNPAID = "state IN ('failed', 'replaced', 'expired')";
-    private static final String OPERATION =
-            "EXISTS (SELECT 1 FROM transfer_operation AS own WHERE own.transfer_id = transfer.id AND own.";
+    private static final int ID_DIGITS = 32;
+    private static final String PRIMARY_KEY = "sqlite_autoindex_sent_1";
 
     /**
      * An index, and the conditions that select its rows.
@@ -44,21 +46,32 @@ public final class TransferSearch {
         this.withPayouts = withPayouts;
     }
 
-    /** The highest ids below one, highest first. */
-    public List<String> ids(String below, int limit) throws SQLException {
-        String first = TransferId.lowestAt(filter.period().fromMillis()).value();
-        String end = Collections.min(List.of(
-                below, TransferId.lowestAt(filter.period().untilMillis()).value()));
-        NavigableSet<String> ids = new TreeSet<>(Comparator.reverseOrder());
+    /** The latest transfers before one, the latest first. */
+    public List<Transfer> page(@Nullable TransferId before, int limit) throws SQLException {
+        TransferId first = TransferId.lowestAt(filter.period().fromMillis());
+        TransferId until = TransferId.lowestAt(filter.period().untilMillis());
+        TransferId end = before == null ? until : Collections.min(List.of(before, until));
+        NavigableSet<TransferId> ids = new TreeSet<>(Comparator.reverseOrder());
         for (Source source : sources()) {
             String id = source.id();
             ids.addAll(reader.query(
-                    "SELECT DISTINCT " + id + " FROM " + source.from(),
-                    withFilters(source.where().and(id + " >= ? AND " + id + " < ?", first, end)),
+                    "SELECT " + id + " FROM " + source.from(),
+                    withFilters(source.where()
+                            .and(id + " >= ? AND " + id + " < ?", TransferRows.key(first), bound(end.value()))),
                     " ORDER BY " + id + " DESC LIMIT " + limit,
-                    row -> row.getString(1)));
+                    row -> TransferRows.id(row.getBytes(1))));
         }
-        return ids.stream().limit(limit).toList();
+        List<byte[]> page = TransferRows.keys(ids.stream().limit(limit).toList());
+        return reader.rows(TransferRows.SELECT + " WHERE id", List.of(), page, TransferRows::read).stream()
+                .sorted(Comparator.comparing(Transfer::id).reversed())
+                .toList();
+    }
+
+    /** Bytes that have the same ids below them as a cursor has. The API accepts any number of digits and hyphens. */
+    private static byte[] bound(String cursor) {
+        String digits = cursor.split("-", 2)[0];
+        byte[] id = HexFormat.of().parseHex(digits + "0".repeat(ID_DIGITS), 0, ID_DIGITS);
+        return digits.length() >= ID_DIGITS && cursor.length() > ID_DIGITS ? Arrays.copyOf(id, id.length + 1) : id;
     }
 
     private List<Source> sources() throws SQLException {
@@ -70,14 +83,14 @@ public final class TransferSearch {
         if (!selective.isEmpty()
                 && (idempotencyKey != null
                         || !reader.hasFew(
-                                reader.through("transfer", "transfer_by_wallet"),
+                                reader.through("sent", "sent_by_wallet"),
                                 new Conditions()
-                                        .and("network = ?", filter.network().toHex())
+                                        .and(NetworkNumbers.MATCHES, filter.network())
                                         .among("wallet_id", wallets)))) {
             return selective;
         }
         return wallets.stream()
-                .map(wallet -> transfers("transfer_by_wallet", new Conditions().and("wallet_id = ?", wallet)))
+                .map(wallet -> transfers("sent_by_wallet", new Conditions().and("wallet_id = ?", wallet)))
                 .toList();
     }
 
@@ -91,61 +104,53 @@ public final class TransferSearch {
             return byKey(idempotencyKey);
         }
         if (memo != null) {
-            return both(
-                    transfers("transfer_by_memo", new Conditions().and("memo <> '' AND memo = ?", memo)),
-                    operations("operation_by_memo", new Conditions().and("op.memo <> '' AND op.memo = ?", memo)));
+            return byTerm(SearchTerm.MEMO, memo);
         }
         if (isForLost()) {
             return List.of(
-                    transfers("transfer_open", new Conditions().and(OPEN)),
-                    transfers("transfer_unpaid", new Conditions().and(UNPAID)));
+                    transfers("sent_open", new Conditions().and(TransferRows.OPEN)),
+                    transfers("sent_unpaid", new Conditions().and(TransferRows.UNPAID)));
         }
         if (state != null && TransferState.ofCode(state) != TransferState.FINAL) {
             return List.of(
                     TransferState.ofCode(state).isOpen()
-                            ? transfers("transfer_open", new Conditions().and(OPEN))
-                            : transfers("transfer_unpaid", new Conditions().and(UNPAID)));
+                            ? transfers("sent_open", new Conditions().and(TransferRows.OPEN))
+                            : transfers("sent_unpaid", new Conditions().and(TransferRows.UNPAID)));
         }
         if (other != null) {
-            return both(
-                    transfers("transfer_by_recipient", IndexReader.startsAs("recipient", other)),
-                    operations("operation_by_counterparty", IndexReader.startsAs("op.counterparty", other)));
+            return byTerm(SearchTerm.COUNTERPARTY, other);
         }
-        return asset == null
-                ? List.of()
-                : List.of(operations("operation_by_asset", IndexReader.startsAs("op.asset", asset)));
+        return asset == null ? List.of() : byTerm(SearchTerm.ASSET, asset);
     }
 
     /** The lines of a payout have no key of their own, and a reset of the network moves keys to another column. */
     private List<Source> byKey(String key) {
-        String index = filter.wallets().isEmpty() ? "transfer_by_any_key" : "transfer_by_idempotency_key";
+
         return List.of(
-                transfers(index, new Conditions().and("idempotency_key = ?", key)),
-                transfers("transfer_by_former_key", new Conditions().and("former_key = ?", key)),
+                transfers("sent_by_key", new Conditions().and("idempotency_key = ?", key)),
+                transfers("sent_by_former_key", new Conditions().and("former_key = ?", key)),
                 new Source(
                         reader.through("payout", "payout_by_any_key")
-                                + " CROSS JOIN payout_line AS paid CROSS JOIN transfer",
-                        "transfer.id",
+                                + " CROSS JOIN payout_transfer AS paid CROSS JOIN sent",
+                        "sent.id",
                         new Conditions()
                                 .and("COALESCE(payout.former_key, payout.idempotency_key) = ?", key)
                                 .among("payout.wallet_id", filter.wallets())
-                                .and("paid.payout_id = payout.id AND transfer.id = paid.transfer_id")));
-    }
-
-    private List<Source> both(Source transfers, Source operations) {
-        return filter.assets().withAssets() ? List.of(transfers, operations) : List.of(transfers);
-    }
-
-    private Source transfers(String index, Conditions where) {
-        return new Source(reader.through("transfer", index), "id", where);
+                                .and("paid.payout_id = payout.id AND sent.id = paid.transfer_id")));
     }
 
     /** SQLite keeps the order of a cross join. */
-    private Source operations(String index, Conditions where) {
-        return new Source(
-                reader.through("transfer_operation AS op", index) + " CROSS JOIN transfer",
-                "op.transfer_id",
-                where.and("transfer.id = op.transfer_id"));
+    private List<Source> byTerm(SearchTerm term, Object value) {
+        Source rows = transfers("sent_by_" + term.column(), IndexReader.indexed(term, value));
+        Source further = new Source(
+                "sent_term CROSS JOIN " + reader.through("sent", PRIMARY_KEY),
+                "payment",
+                new Conditions().and("term = ? AND id = payment", term.of(value)));
+        return filter.assets().withAssets() ? List.of(rows, further) : List.of(rows);
+    }
+
+    private Source transfers(String index, Conditions where) {
+        return new Source(reader.through("sent", index), "id", where);
     }
 
     private boolean isForLost() {
@@ -153,41 +158,16 @@ public final class TransferSearch {
     }
 
     private Conditions withFilters(Conditions where) {
-        where.and("transfer.network = ?", filter.network().toHex()).among("transfer.wallet_id", filter.wallets());
+        IndexReader.matching(where, "sent", filter);
         if (isForLost()) {
-            where.and("(reason_code = ? OR (" + OPEN + " AND " + LostRows.WAS_FINAL + "))", LostTransfer.REASON);
+            where.and(
+                    "(reason_code = ? OR (" + TransferRows.OPEN + " AND " + LostRows.WAS_FINAL + "))",
+                    LostTransfer.REASON);
         } else {
             where.ifGiven("state = ?", filter.state());
         }
-        AssetChoice assets = filter.assets();
-        AssetId asset = assets.asset();
-        PublicKey other = filter.counterparty();
-        if (!assets.withAssets()) {
-            where.and("operations IS NULL");
-        } else if (asset != null) {
-            where.and(OPERATION + "asset = ?)", asset.toHex());
-        }
-        either(where, "transfer.memo", "memo", filter.memo());
-        either(where, "recipient", "counterparty", other == null ? null : other.toHex());
         return withPayouts
                 ? where
-                : where.and("NOT EXISTS (SELECT 1 FROM payout_line WHERE payout_line.transfer_id = transfer.id)");
-    }
-
-    /**
-     * A column of the transfer, or of one of its operations, must have a value. PostgreSQL could evaluate EXISTS after
-     * OR by reading all operations, but not a subquery with a limit.
-     */
-    private void either(Conditions where, String column, String ofOperation, @Nullable String value) {
-        if (value == null || !filter.assets().withAssets()) {
-            where.ifGiven(column + " = ?", value);
-        } else {
-            where.and(
-                    "(" + column
-                            + " = ? OR (SELECT 1 FROM transfer_operation AS own WHERE own.transfer_id = transfer.id"
-                            + " AND own." + ofOperation + " = ? LIMIT 1) = 1)",
-                    value,
-                    value);
-        }
+                : where.and("NOT EXISTS (SELECT 1 FROM payout_transfer AS own WHERE own.transfer_id = sent.id)");
     }
 }

@@ -34,11 +34,6 @@ public enum StepKind {
         return cause.startsWith(prefix);
     }
 
-    /** The same as an SQL condition. */
-    public String matchesSql(String column) {
-        return column + " LIKE '" + prefix + "%'";
-    }
-
     /** The detail of a cause of this kind, without the transaction that the step has signed. */
     public String detailOf(String cause) {
         return cause.substring(prefix.length()).replaceFirst(SIGNED_AS + "\\w+$", "");

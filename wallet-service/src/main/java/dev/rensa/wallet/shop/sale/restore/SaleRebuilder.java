@@ -166,7 +166,7 @@ public final class SaleRebuilder {
         List<AssetOperation> lines = signed.operations().stream()
                 .filter(each -> !(each instanceof AssetOperation.Clear))
                 .toList();
-        for (int attempt = 1; isForwarded || earnings.shutOutOlderVersions(); attempt++) {
+        for (int attempt = 1; ; attempt++) {
             String key = start + signed.id() + " " + attempt;
             PreparedTransfer paid = isForwarded
                     ? orders.prepare(issuer, lines, SaleEvidence.orderIn(lines.getFirst()), key, Transition.WALLET)

@@ -8,15 +8,12 @@ import dev.rensa.wallet.shop.sale.Sale;
 import dev.rensa.wallet.shop.sale.SaleRefund;
 import dev.rensa.wallet.shop.sale.SaleStep;
 import dev.rensa.wallet.transfer.FollowedBlock;
-import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferId;
-import dev.rensa.wallet.transfer.TransferStore;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -25,12 +22,12 @@ import java.util.stream.Stream;
 final class SaleTimes {
 
     private final TotalsStore store;
-    private final TransferStore transfers;
+
     private final Nodes nodes;
 
-    SaleTimes(TotalsStore store, TransferStore transfers, Nodes nodes) {
+    SaleTimes(TotalsStore store, Nodes nodes) {
         this.store = store;
-        this.transfers = transfers;
+
         this.nodes = nodes;
     }
 
@@ -78,20 +75,14 @@ final class SaleTimes {
 
     private Map<FollowedBlock, List<TransferId>> byBlock(List<Sale> sales) {
         List<TransferId> ids = sales.stream().flatMap(SaleTimes::finalTransfers).toList();
-        Map<TransferId, FollowedBlock> unpacked = store.blocksOf(ids);
+        Map<TransferId, FollowedBlock> blocks = store.blocksOf(ids);
         Map<FollowedBlock, List<TransferId>> byBlock = new HashMap<>();
         for (TransferId id : ids) {
-            Optional.ofNullable(unpacked.get(id))
-                    .or(() -> transfers.find(id).flatMap(SaleTimes::blockOf))
+            Optional.ofNullable(blocks.get(id))
                     .ifPresent(block -> byBlock.computeIfAbsent(block, _ -> new ArrayList<>())
                             .add(id));
         }
         return byBlock;
-    }
-
-    private static Optional<FollowedBlock> blockOf(Transfer transfer) {
-        return Optional.ofNullable(transfer.block())
-                .map(hash -> new FollowedBlock(Objects.requireNonNull(transfer.height()), hash));
     }
 
     private static Stream<TransferId> finalTransfers(Sale sale) {

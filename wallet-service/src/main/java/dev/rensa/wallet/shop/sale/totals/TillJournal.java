@@ -12,7 +12,6 @@ import dev.rensa.wallet.shop.sale.Sale;
 import dev.rensa.wallet.shop.sale.SaleStep;
 import dev.rensa.wallet.shop.sale.totals.TotalsStore.ListPlace;
 import dev.rensa.wallet.shop.sale.totals.TotalsStore.Uncounted;
-import dev.rensa.wallet.transfer.TransferStore;
 import jakarta.inject.Singleton;
 import java.util.HashMap;
 import java.util.List;
@@ -39,9 +38,9 @@ public final class TillJournal {
     /** Where the next batch continues, so that sales which wait for long do not hide the others. */
     private volatile Sale.@Nullable Terms position;
 
-    public TillJournal(TotalsStore store, TransferStore transfers, Assets assets, Nodes nodes) {
+    public TillJournal(TotalsStore store, Assets assets, Nodes nodes) {
         this.store = store;
-        this.times = new SaleTimes(store, transfers, nodes);
+        this.times = new SaleTimes(store, nodes);
         this.assets = assets;
         this.nodes = nodes;
     }

@@ -53,7 +53,7 @@ public interface TotalsStore {
     /** Replaces what the sums have of these sales. It skips those that have changed or were counted meanwhile. */
     void count(Map<Uncounted, SaleCount> counts);
 
-    /** The blocks of those transfers that are in one and are not packed. */
+    /** The blocks of those transfers that are in one. */
     Map<TransferId, FollowedBlock> blocksOf(List<TransferId> transfers);
 
     /** The time of a block, if the books have it. */

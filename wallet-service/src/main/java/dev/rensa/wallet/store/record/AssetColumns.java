@@ -1,4 +1,4 @@
-package dev.rensa.wallet.store;
+package dev.rensa.wallet.store.record;
 
 import dev.rensa.protocol.asset.AssetDefinition;
 import dev.rensa.protocol.asset.AssetId;
@@ -24,8 +24,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The texts of the columns that hold operations and limits of assets. The formats never change. */
-final class AssetColumns {
+/** The contents of the columns that hold operations and limits of assets. The formats never change. */
+public final class AssetColumns {
 
     private static final int EXPECTED_BYTES = 512;
     private static final int NO_LINE = -1;
@@ -33,7 +33,11 @@ final class AssetColumns {
     private AssetColumns() {}
 
     /** Definitions, deadline, first line, validities, ceilings, the requested operations, and the plan if it differs. */
-    static String encode(OperationList list) {
+    public static String encode(OperationList list) {
+        return text(toBytes(list));
+    }
+
+    static byte[] toBytes(OperationList list) {
         ByteWriter out = new ByteWriter(EXPECTED_BYTES);
         writeDefinitions(out, list.definitions());
         out.writeU63(list.validUntilMillis()).writeInt(Objects.requireNonNullElse(list.firstLine(), NO_LINE));
@@ -49,11 +53,15 @@ final class AssetColumns {
         if (!list.plan().equals(list.requested())) {
             out.writeBytes(OperationBytes.of(list.plan()));
         }
-        return text(out.toBytes());
+        return out.toBytes();
     }
 
-    static OperationList operations(String text) {
-        return ByteReader.decodeAll(bytes(text), in -> {
+    public static OperationList operations(String text) {
+        return operations(bytes(text));
+    }
+
+    static OperationList operations(byte[] bytes) {
+        return ByteReader.decodeAll(bytes, in -> {
             Map<AssetId, AssetDefinition> definitions = readDefinitions(in);
             long validUntilMillis = in.readU63();
             int line = in.readInt();
@@ -78,16 +86,16 @@ final class AssetColumns {
         });
     }
 
-    static String encode(ReceivedAssets received) {
+    static byte[] toBytes(ReceivedAssets received) {
         ByteWriter out = new ByteWriter(EXPECTED_BYTES).writeFixed(received.transaction());
         writeDefinitions(out, received.definitions());
         out.writeBytes(OperationBytes.of(received.operations()));
-        return text(out.toBytes());
+        return out.toBytes();
     }
 
-    static ReceivedAssets received(String text) {
+    public static ReceivedAssets received(byte[] bytes) {
         return ByteReader.decodeAll(
-                bytes(text),
+                bytes,
                 in -> new ReceivedAssets(
                         TransactionId.of(in.readBytes(TransactionId.LENGTH)),
                         readDefinitions(in),
@@ -95,7 +103,7 @@ final class AssetColumns {
     }
 
     /** One line for each: index, number of the reason, and detail. Null for none. */
-    static @Nullable String encode(List<Obstacle> obstacles) {
+    public static @Nullable String encode(List<Obstacle> obstacles) {
         return obstacles.isEmpty()
                 ? null
                 : obstacles.stream()
@@ -104,7 +112,7 @@ final class AssetColumns {
                         .collect(Collectors.joining("\n"));
     }
 
-    static List<Obstacle> obstacles(@Nullable String text) {
+    public static List<Obstacle> obstacles(@Nullable String text) {
         return text == null
                 ? List.of()
                 : Stream.of(text.split("\n", -1))
@@ -118,7 +126,7 @@ final class AssetColumns {
     }
 
     /** The definition and the three limits of each asset. */
-    static String encode(Policy policy) {
+    public static String encode(Policy policy) {
         ByteWriter out = new ByteWriter(EXPECTED_BYTES).writeU16(policy.assets().size());
         for (AssetLimits limits : policy.assets().values()) {
             limits.definition().write(out);
@@ -129,7 +137,7 @@ final class AssetColumns {
         return text(out.toBytes());
     }
 
-    static List<AssetLimits> limits(String text) {
+    public static List<AssetLimits> limits(String text) {
         return ByteReader.decodeAll(bytes(text), in -> {
             List<AssetLimits> all = new ArrayList<>();
             for (int left = in.readU16(); left > 0; left--) {
@@ -150,11 +158,11 @@ final class AssetColumns {
         return in.readFlag() ? in.readU63() : null;
     }
 
-    static String text(byte[] bytes) {
+    public static String text(byte[] bytes) {
         return Base64.getEncoder().encodeToString(bytes);
     }
 
-    static byte[] bytes(String text) {
+    public static byte[] bytes(String text) {
         return Base64.getDecoder().decode(text);
     }
 

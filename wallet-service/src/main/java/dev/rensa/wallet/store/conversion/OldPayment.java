@@ -1,0 +1,13 @@
+package dev.rensa.wallet.store.conversion;
+
+import java.util.Comparator;
+import java.util.List;
+
+/** The row of a sent or received payment, and those of its events in the order of their versions. */
+record OldPayment(OldRow row, List<OldRow> events) {
+    OldPayment {
+        events = events.stream()
+                .sorted(Comparator.comparingInt(event -> event.integer("version")))
+                .toList();
+    }
+}

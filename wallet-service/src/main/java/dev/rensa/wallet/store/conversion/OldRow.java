@@ -1,0 +1,71 @@
+package dev.rensa.wallet.store.conversion;
+
+import dev.rensa.service.database.Sql;
+import java.sql.ResultSetMetaData;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A row of an old table or of a segment.
+ *
+ * @param values a text or a number for each column that is not NULL
+ */
+record OldRow(Map<String, Object> values) {
+    static List<OldRow> query(Sql sql, String query, Object... parameters) throws SQLException {
+        // Asking SQLite for a label costs as much as reading a value.
+        List<String> labels = new ArrayList<>();
+        return sql.queryWithFreshPlan(
+                query,
+                row -> {
+                    if (labels.isEmpty()) {
+                        ResultSetMetaData columns = row.getMetaData();
+                        for (int column = 1; column <= columns.getColumnCount(); column++) {
+                            labels.add(columns.getColumnLabel(column));
+                        }
+                    }
+                    Map<String, Object> values = HashMap.newHashMap(labels.size());
+                    for (int column = 1; column <= labels.size(); column++) {
+                        Object value = row.getObject(column);
+                        if (value != null) {
+                            values.put(labels.get(column - 1), value);
+                        }
+                    }
+                    return new OldRow(values);
+                },
+                parameters);
+    }
+
+    @Nullable
+    String optionalText(String column) {
+        return (String) values.get(column);
+    }
+
+    /** Null for NULL. */
+    <T> @Nullable T parsed(String column, Function<String, T> parser) {
+        return values.get(column) instanceof String text ? parser.apply(text) : null;
+    }
+
+    String text(String column) {
+        return Objects.requireNonNull(optionalText(column), column);
+    }
+
+    @Nullable
+    Long optionalNumber(String column) {
+        return values.get(column) instanceof Number number ? number.longValue() : null;
+    }
+
+    /** 0 for NULL. */
+    long number(String column) {
+        return Objects.requireNonNullElse(optionalNumber(column), 0L);
+    }
+
+    int integer(String column) {
+        return Math.toIntExact(number(column));
+    }
+}

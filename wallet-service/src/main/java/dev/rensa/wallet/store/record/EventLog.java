@@ -1,0 +1,162 @@
+package dev.rensa.wallet.store.record;
+
+import dev.rensa.protocol.codec.ByteReader;
+import dev.rensa.protocol.codec.ByteWriter;
+import dev.rensa.protocol.crypto.BlockHash;
+import dev.rensa.protocol.crypto.Hash;
+import dev.rensa.service.database.Sql;
+import dev.rensa.wallet.received.ReceivedState;
+import dev.rensa.wallet.transfer.TransferState;
+import java.sql.SQLException;
+import java.util.HashMap;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * The table {@code event_log}, which gives the steps of payments their event numbers. A commit writes one compressed
+ * row for all its steps. Rows never change, and neither does their format.
+ *
+ * <pre>
+ * entry    = distance from the previous number, flags, state, version, (transfer's id | received)
+ * received = time, network, block, its time, height, orphanings, position + 1, payment's id
+ * </pre>
+ */
+public final class EventLog {
+    /** A row does not cross a multiple of this number, so that a reader knows where to begin. */
+    private static final int SPAN = 256;
+
+    private static final int RECEIVED = 1;
+    private static final int OF_ASSETS = 2;
+    private static final int TIMED_ID = 4;
+    private static final int ID_BYTES = 16;
+    private static final int EXPECTED_ENTRY_BYTES = 64;
+
+    private EventLog() {}
+
+    /**
+     * Allocates event numbers and returns the first. Call it late in a transaction, because other replicas then wait for
+     * the commit. That makes the numbers visible in their order.
+     */
+    public static long take(Sql sql, long count) throws SQLException {
+        long last = sql.first(
+                        "UPDATE event_counter SET last = last + ? WHERE id = 1 RETURNING last",
+                        row -> row.getLong(1),
+                        count)
+                .orElseThrow(() -> new SQLException("the counter of events is missing"));
+        return last - count + 1;
+    }
+
+    /** Stores entries with the next numbers. See {@link #take}. */
+    public static void append(Sql sql, List<? extends LogEntry> entries) throws SQLException {
+        if (!entries.isEmpty()) {
+            long number = take(sql, entries.size());
+            NavigableMap<Long, LogEntry> numbered = new TreeMap<>();
+            for (LogEntry entry : entries) {
+                numbered.put(number++, entry);
+            }
+            insert(sql, numbered);
+        }
+    }
+
+    /** Stores entries that have their numbers. Other rows may have the numbers between them. */
+    public static void insert(Sql sql, NavigableMap<Long, LogEntry> entries) throws SQLException {
+        List<Long> starts =
+                entries.keySet().stream().map(EventLog::spanStart).distinct().toList();
+        sql.batch(Sql.insert("event_log", "first_seq, last_seq, entries"), starts, start -> {
+            SortedMap<Long, LogEntry> row = entries.subMap(start, start + SPAN);
+            return Sql.values(row.firstKey(), row.lastKey(), encode(row));
+        });
+    }
+
+    /** The entries above one number and up to another. */
+    public static NavigableMap<Long, LogEntry> between(Sql sql, long above, long upTo) throws SQLException {
+        NavigableMap<Long, LogEntry> entries = new TreeMap<>();
+        sql.queryWithFreshPlan(
+                        "SELECT first_seq, entries FROM event_log WHERE first_seq BETWEEN ? AND ? AND last_seq > ?",
+                        row -> decode(row.getLong(1), row.getBytes(2)),
+                        spanStart(above + 1),
+                        upTo,
+                        above)
+                .forEach(entries::putAll);
+        return entries.subMap(above, false, upTo, true);
+    }
+
+    private static long spanStart(long number) {
+        return number - number % SPAN;
+    }
+
+    private static byte[] encode(SortedMap<Long, LogEntry> entries) {
+        ByteWriter out = new ByteWriter(entries.size() * EXPECTED_ENTRY_BYTES);
+        long previous = entries.firstKey();
+        for (Map.Entry<Long, LogEntry> each : entries.entrySet()) {
+            Fields.writeNumber(out, each.getKey() - previous);
+            write(out, each.getValue());
+            previous = each.getKey();
+        }
+        return Compression.compress(out.toBytes(), Compression.NO_DICTIONARY);
+    }
+
+    private static Map<Long, LogEntry> decode(long first, byte[] compressed) throws SQLException {
+        Map<Long, LogEntry> entries = new HashMap<>();
+        ByteReader in = new ByteReader(Compression.expand(compressed, Compression.NO_DICTIONARY));
+        long number = first;
+        while (in.remaining() > 0) {
+            number += Fields.readNumber(in);
+            entries.put(number, read(in));
+        }
+        return entries;
+    }
+
+    private static void write(ByteWriter out, LogEntry entry) {
+        int flags = (entry.ofAssets() ? OF_ASSETS : 0) | (entry.hasTimedId() ? TIMED_ID : 0);
+        switch (entry) {
+            case LogEntry.Sent sent -> {
+                Fields.writeText(out.writeU8(flags), sent.state().code());
+                Fields.writeNumber(out, sent.version());
+                out.writeBytes(HexFormat.of().parseHex(sent.id().value(), 0, 2 * ID_BYTES));
+            }
+            case LogEntry.Received received -> {
+                ReceivedStep step = received.step();
+                Fields.writeText(out.writeU8(flags | RECEIVED), step.state().code());
+                Fields.writeNumber(out, step.version());
+                Fields.writeNumber(out, received.atMillis());
+                out.writeFixed(received.network()).writeFixed(step.block());
+                Fields.writeNumber(out, step.blockAtMillis());
+                Fields.writeNumber(out, step.height());
+                Fields.writeNumber(out, step.orphanings());
+                Fields.writeNumber(out, step.position() + 1L);
+                out.writeFixed(received.id());
+            }
+        }
+    }
+
+    private static LogEntry read(ByteReader in) {
+        int flags = in.readU8();
+        boolean ofAssets = (flags & OF_ASSETS) != 0;
+        boolean hasTimedId = (flags & TIMED_ID) != 0;
+        String state = Fields.readText(in);
+        int version = Fields.readInt(in);
+        if ((flags & RECEIVED) == 0) {
+            return new LogEntry.Sent(
+                    TransferRows.id(in.readBytes(ID_BYTES)),
+                    version,
+                    TransferState.ofCode(state),
+                    ofAssets,
+                    hasTimedId);
+        }
+        long atMillis = Fields.readNumber(in);
+        BlockHash network = BlockHash.of(Fields.readHash(in));
+        BlockHash block = BlockHash.of(Fields.readHash(in));
+        long blockAtMillis = Fields.readNumber(in);
+        long height = Fields.readNumber(in);
+        int orphanings = Fields.readInt(in);
+        int position = Fields.readInt(in) - 1;
+        ReceivedStep step = new ReceivedStep(
+                ReceivedState.ofCode(state), version, orphanings, height, position, block, blockAtMillis);
+        return new LogEntry.Received(network, Hash.of(Fields.readHash(in)), step, atMillis, ofAssets, hasTimedId);
+    }
+}

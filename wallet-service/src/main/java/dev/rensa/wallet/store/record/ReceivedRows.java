@@ -1,0 +1,98 @@
+package dev.rensa.wallet.store.record;
+
+import dev.rensa.protocol.crypto.BlockHash;
+import dev.rensa.protocol.crypto.Hash;
+import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.protocol.money.Amount;
+import dev.rensa.service.database.Sql;
+import dev.rensa.wallet.asset.ReceivedAssets;
+import dev.rensa.wallet.key.WalletId;
+import dev.rensa.wallet.received.ReceivedPayment;
+import java.sql.JDBCType;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Inserts and reads the rows of the table {@code received}. The counterparty is the sender. */
+public final class ReceivedRows {
+    private static final String COLUMNS =
+            "id, wallet_id, account_index, recipient, amount, operations, request_id, chain, " + PaymentTerms.COLUMNS
+                    + ", " + ReceivedStep.COLUMNS;
+
+    public static final String SELECT =
+            "SELECT " + COLUMNS + ", " + NetworkNumbers.HASH + " AS network_hash FROM received";
+
+    /** Takes a network, and needs a comparison for the id. The sum keeps the planner from the indexes of heights. */
+    public static final String BY_ID = " WHERE network + 0 = " + NetworkNumbers.OF_HASH + " AND id";
+
+    private static final String INSERT = Sql.insert("received", COLUMNS + ", network");
+
+    private ReceivedRows() {}
+
+    /** Inserts payments that have never lost their block. */
+    public static void insert(Sql sql, List<ReceivedPayment> payments) throws SQLException {
+        Map<BlockHash, Long> networks =
+                NetworkNumbers.assign(sql, payments.stream().map(ReceivedPayment::network));
+        List<List<@Nullable Object>> furtherTerms = new ArrayList<>();
+        sql.batch(INSERT, payments, payment -> {
+            PaymentTerms terms = new PaymentTerms(payment);
+            furtherTerms.addAll(terms.further(payment.id().toBytes()));
+            ReceivedAssets assets = payment.assets();
+            byte[] operations =
+                    assets == null ? null : Compression.compress(AssetColumns.toBytes(assets), terms.dictionary());
+            String request = payment.requestId();
+            return Sql.values(
+                    payment.id(),
+                    payment.wallet().value(),
+                    payment.account(),
+                    payment.recipient(),
+                    payment.amount().mon(),
+                    Sql.typed(operations, JDBCType.BINARY),
+                    Sql.typed(request == null ? null : HexFormat.of().parseHex(request), JDBCType.BINARY),
+                    payment.chain(),
+                    terms.values(),
+                    ReceivedStep.of(payment, 0).values(),
+                    networks.get(payment.network()));
+        });
+        PaymentTerms.insertFurther(sql, "received", furtherTerms);
+    }
+
+    public static ReceivedPayment read(ResultSet row) throws SQLException {
+        return read(row, ReceivedStep.read(row));
+    }
+
+    /** The payment as it was after a step. */
+    public static ReceivedPayment read(ResultSet row, ReceivedStep step) throws SQLException {
+        PublicKey recipient = PublicKey.of(row.getBytes("recipient"));
+        byte[] sender = row.getBytes("counterparty");
+        byte[] operations = row.getBytes("operations");
+        byte[] request = row.getBytes("request_id");
+        ReceivedPayment.Kind ofCoins = sender == null ? ReceivedPayment.Kind.REWARD : ReceivedPayment.Kind.PAYMENT;
+        return new ReceivedPayment(
+                BlockHash.of(row.getBytes("network_hash")),
+                Hash.of(row.getBytes("id")),
+                operations == null ? ofCoins : ReceivedPayment.Kind.ASSETS,
+                new WalletId(row.getString("wallet_id")),
+                row.getInt("account_index"),
+                recipient,
+                sender == null ? null : PublicKey.of(sender),
+                Amount.ofMon(row.getLong("amount")),
+                row.getString("memo"),
+                step.height(),
+                step.position(),
+                step.block(),
+                step.blockAtMillis(),
+                step.state(),
+                step.version(),
+                row.getInt("chain"),
+                operations == null
+                        ? null
+                        : AssetColumns.received(
+                                Compression.expand(operations, PaymentTerms.dictionary(recipient, row))),
+                request == null ? null : HexFormat.of().formatHex(request));
+    }
+}
