@@ -62,6 +62,8 @@ class BenchIT {
                         "| spend and earn, 256 tills, PostgreSQL |",
                         "two replicas against one |",
                         "| coin transfer, 256 tills, PostgreSQL |",
+                        "| coin transfer, kept per transfer, PostgreSQL |",
+                        "| time to final at 50 transfers/s, p99, PostgreSQL |",
                         "with a synchronous standby |");
     }
 

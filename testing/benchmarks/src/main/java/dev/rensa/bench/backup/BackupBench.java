@@ -29,10 +29,9 @@ import java.util.stream.Stream;
 /** (s) The wallet's commands {@code backup} and {@code restore} as processes with a heap of 512 MiB, on SQLite. */
 public final class BackupBench {
 
-    /** Their segments are far larger than the window of gzip, so copies of them compress no better than new ones. */
+    /** Their rows are far larger than the window of gzip, so copies of them compress no better than new ones. */
     private static final int REAL_PAYMENTS = 1_000;
 
-    /** More than share a segment, which would compress better than real customers do. */
     private static final int CUSTOMERS = 20;
 
     /** For both databases, the backup, and the sorting of an index. */
@@ -70,10 +69,11 @@ public final class BackupBench {
         try (DefaultNetwork network = new DefaultNetwork(directory, 1, List.of(), Map.of());
                 LocalWallet next = new LocalWallet(network.network(), "restored", Map.of())) {
             requireDisk();
-            LocalWallet first = network.startWithWallet(Map.of("rensa.wallet.packing.after", "1s"));
+            LocalWallet first = network.startWithWallet(Map.of());
             List<Order> orders = orders(network, first);
             List<String> ids = send(orders, first);
-            new ServiceTables("jdbc:sqlite:" + database("wallet")).awaitPacked();
+            new ServiceTables("jdbc:sqlite:" + database("wallet"))
+                    .awaitZero("all payments are final", "SELECT COUNT(*) FROM sent WHERE state <> 'final'");
             first.close();
             backUpAndRestore(first, next);
             next.start();

@@ -117,8 +117,6 @@ public final class BooksBench {
         history.growTo(customers);
         wallet.start();
         wallet.awaitReady();
-        report.progress("packing the payments");
-        history.tables().awaitPacked();
         Map<String, IntFunction<Call>> calls = calls(history);
         // The first pass warms the JVM.
         calls.values().forEach(call -> time(wallet.url(), call, customers));

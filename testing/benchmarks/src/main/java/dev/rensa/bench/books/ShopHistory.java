@@ -1,10 +1,10 @@
 package dev.rensa.bench.books;
 
-import dev.rensa.bench.database.ServiceTables;
 import dev.rensa.protocol.asset.Day;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.Sha256;
 import dev.rensa.service.database.Sql;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -32,9 +32,10 @@ final class ShopHistory {
     private static final int ROWS_PER_COMMIT = 50_000;
     private static final long PLACES_PER_BLOCK = 1 << 24;
     private static final int PAYMENT = 2;
+    private static final int NETWORK_NUMBER = 1;
 
     private final String url;
-    private final String network;
+    private final BlockHash network;
     private final int size;
     private final String shop = walletId(0);
     private final byte[] shopKey = key(0);
@@ -43,12 +44,8 @@ final class ShopHistory {
     /** A history that has {@code size} customers at the end of the year. */
     ShopHistory(String url, BlockHash network, int size) {
         this.url = url;
-        this.network = network.toHex();
+        this.network = network;
         this.size = size;
-    }
-
-    ServiceTables tables() {
-        return new ServiceTables(url);
     }
 
     static String walletId(int number) {
@@ -91,6 +88,7 @@ final class ShopHistory {
             }
             connection.setAutoCommit(false);
             if (customers == 0) {
+                sql.update(Sql.insert("network_number", "number, hash"), NETWORK_NUMBER, network);
                 addWallets(sql, List.of(0));
             }
             while (customers < total) {
@@ -136,34 +134,34 @@ final class ShopHistory {
     }
 
     private void addPayments(Sql sql, List<Integer> numbers) throws SQLException {
-        String both =
-                "network, recipient, amount, state, version, account_index, sender, memo, height, block, updated_at";
-        IntFunction<List<Object>> shared = n -> List.of(
-                network,
-                hex(shopKey),
-                PRICE,
-                "final",
-                5,
-                0,
-                hex(key(n)),
-                memo(n),
-                heightOf(n),
-                hex(block(n)),
-                timeOf(n));
+        String both = "network, amount, state, version, account_index, chain, memo, height, block";
+        IntFunction<List<Object>> shared =
+                n -> List.of(NETWORK_NUMBER, PRICE, "final", 5, 0, 0, memo(n), heightOf(n), block(n));
         insert(
                 sql,
-                "transfer",
-                both + ", id, wallet_id, kind, fee, valid_until, idempotency_key, request_hash, created_at, nonce",
+                "sent",
+                both + ", id, wallet_id, sender, counterparty, kind, idempotency_key, updated_at, record, history"
+                        + ", fee, expires_at, nonce, flags, left_out",
                 numbers,
                 n -> Sql.values(
-                        shared.apply(n), transferId(n), walletId(n), "payment", 0, 0, memo(n), network, timeOf(n), 0));
+                        shared.apply(n),
+                        transferId(n),
+                        walletId(n),
+                        key(n),
+                        shopKey,
+                        "payment",
+                        memo(n),
+                        timeOf(n),
+                        new StoredRecord(timeOf(n), network.toHex(), memo(n), shopKey).compressed(),
+                        new byte[0],
+                        List.of(0, 0, 0, 0, 0)));
         insert(
                 sql,
-                "received_payment",
-                both + ", id, wallet_id, kind, position, block_at",
+                "received",
+                both + ", id, wallet_id, recipient, counterparty, position, block_at, orphanings",
                 numbers,
                 n -> Sql.values(
-                        shared.apply(n), hex(transaction(n)), shop, "payment", n % PAYMENTS_PER_BLOCK, timeOf(n)));
+                        shared.apply(n), transaction(n), shop, shopKey, key(n), n % PAYMENTS_PER_BLOCK, timeOf(n), 0));
     }
 
     private void addEntries(Sql sql, List<Integer> numbers) throws SQLException {
@@ -209,9 +207,11 @@ final class ShopHistory {
         return FIRST_DAY.atStartOfDay(ZoneOffset.UTC).toInstant().toEpochMilli() + firstOfBlock * (YEAR_MILLIS / size);
     }
 
-    private String transferId(int customer) {
-        HexFormat hex = HexFormat.of();
-        return hex.toHexDigits(timeOf(customer) << 16) + hex.toHexDigits((long) customer);
+    private byte[] transferId(int customer) {
+        return ByteBuffer.allocate(2 * Long.BYTES)
+                .putLong(timeOf(customer) << 16)
+                .putLong(customer)
+                .array();
     }
 
     private byte[] block(int customer) {

@@ -21,7 +21,7 @@ public record ServiceTables(String url) {
     private static final String POSTGRESQL_SIZES =
             "SELECT relname, pg_total_relation_size(relid) FROM pg_stat_user_tables";
 
-    /** Long enough to pack a million payments. */
+    /** Long enough to book a million payments. */
     private static final Duration BOUND = Duration.ofMinutes(30);
 
     /** Each question opens a connection. */
@@ -39,11 +39,15 @@ public record ServiceTables(String url) {
         return with(sql -> sql.number(query));
     }
 
-    /** Waits until a wallet has packed all payments, if it packs. */
-    public void awaitPacked() {
-        String unpacked = "SELECT enabled FROM packing WHERE EXISTS (SELECT 1 FROM transfer)"
-                + " OR EXISTS (SELECT 1 FROM received_payment)";
-        awaitZero("the payments are packed", unpacked);
+    public boolean has(String table) {
+        String query =
+                isSqlite() ? "SELECT 1 FROM sqlite_schema WHERE name = ?" : "SELECT 1 WHERE to_regclass(?) IS NOT NULL";
+        return with(sql -> sql.number(query, table)) == 1;
+    }
+
+    /** Waits until a wallet's books have a block. */
+    public void awaitBooks(long height) {
+        awaitZero("the books are current", "SELECT 1 WHERE (SELECT MAX(height) FROM book_block) < " + height);
     }
 
     /** Waits until a query gives 0 or no row. */
@@ -56,18 +60,22 @@ public record ServiceTables(String url) {
      * count: SQLite's free pages, and PostgreSQL's indexes of an empty table.
      */
     public Map<String, Long> bytes() {
-        boolean isSqlite = url.startsWith("jdbc:sqlite");
         return with(sql -> {
-            if (!isSqlite) {
+            if (!isSqlite()) {
                 sql.execute("VACUUM");
             }
             Map<String, Long> bytes = new TreeMap<>();
-            sql.forEach(isSqlite ? SQLITE_SIZES : POSTGRESQL_SIZES, row -> bytes.put(row.getString(1), row.getLong(2)));
+            sql.forEach(
+                    isSqlite() ? SQLITE_SIZES : POSTGRESQL_SIZES, row -> bytes.put(row.getString(1), row.getLong(2)));
             for (Map.Entry<String, Long> table : bytes.entrySet()) {
                 table.setValue(table.getValue() * sql.number("SELECT 1 FROM " + table.getKey() + " LIMIT 1"));
             }
             return bytes;
         });
+    }
+
+    private boolean isSqlite() {
+        return url.startsWith("jdbc:sqlite");
     }
 
     private <T> T with(Database.Call<T> call) {

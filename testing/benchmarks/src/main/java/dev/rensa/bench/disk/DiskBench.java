@@ -135,9 +135,6 @@ public final class DiskBench {
         inBothShops(MeasuredShop::supplyCustomers);
         inBothShops(shop -> shop.payCoins(payments / 4));
         LocalNetwork network = validators.network();
-        Growth uncompressed = step(network, sizes(network), shop -> shop.payCoins(payments));
-        shops.forEach(MeasuredShop::restartWithPacking);
-        shops.forEach(MeasuredShop::awaitReady);
         Growth coins = step(network, sizes(network), shop -> shop.payCoins(payments));
         Growth assets = step(network, coins.after(), shop -> shop.payPoints(payments));
         int singles = payments / QUIET_BLOCK_DIVISOR;
@@ -157,12 +154,6 @@ public final class DiskBench {
         }
         for (String database : DATABASES) {
             String store = "wallet, " + database;
-            add(
-                    store + ": coin payment, not packed",
-                    (double) uncompressed.bytes(store) / payments,
-                    uncompressed,
-                    store,
-                    payments);
             add(store + ": coin payment", (double) coins.bytes(store) / payments, coins, store, payments);
             add(store + ": asset payment", (double) assets.bytes(store) / payments, assets, store, payments);
         }

@@ -12,7 +12,6 @@ import dev.rensa.network.cluster.Await;
 import dev.rensa.network.cluster.LocalNetwork;
 import dev.rensa.network.cluster.LocalWallet;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -24,32 +23,24 @@ import java.util.stream.IntStream;
 
 /** A wallet service in which customers pay a shop. */
 final class MeasuredShop implements AutoCloseable {
-    /** More than share a segment of packed payments, which would compress better than real customers do. */
     private static final int CUSTOMERS = 50;
 
     private static final Duration BOUND = Duration.ofMinutes(5);
 
     private final LocalNetwork network;
-    private final String name;
-    private final Map<String, String> settings;
     private final ServiceTables tables;
     private final String symbol;
-    private LocalWallet wallet;
+    private final LocalWallet wallet;
     private String shopId = "";
     private List<String> customerIds = List.of();
     private int orders;
 
-    /** Starts the wallet without packing. */
+    /** Starts the wallet. */
     MeasuredShop(LocalNetwork network, String name, Map<String, String> database, ServiceTables tables, String symbol) {
         this.network = network;
-        this.name = name;
         this.tables = tables;
         this.symbol = symbol;
-        this.settings = new HashMap<>(database);
-        settings.put("rensa.wallet.packing.enabled", "false");
-        settings.put("rensa.wallet.packing.after", "1s");
-        settings.put("rensa.wallet.lease", "2s");
-        this.wallet = new LocalWallet(network, name, settings);
+        this.wallet = new LocalWallet(network, name, database);
         wallet.start();
     }
 
@@ -78,17 +69,6 @@ final class MeasuredShop implements AutoCloseable {
         shop.define(NewAsset.of(symbol, "Points")).sendAndWait();
         pay(CUSTOMERS, (customer, _) -> shop.pay(Coins.of(10), customer.address()));
         pay(CUSTOMERS, (customer, _) -> shop.issue(Quantity.of(1_000_000_000, symbol), customer.address()));
-    }
-
-    void restartWithPacking() {
-        wallet.close();
-        settings.put("rensa.wallet.packing.enabled", "true");
-        wallet = new LocalWallet(network, name, settings);
-        wallet.start();
-    }
-
-    void awaitReady() {
-        wallet.awaitReady();
     }
 
     void payCoins(int count) {
@@ -140,13 +120,12 @@ final class MeasuredShop implements AutoCloseable {
                     .forEach(CompletableFuture::join);
         }
         orders += count;
-        tables.awaitZero("all payments are final", "SELECT COUNT(*) FROM transfer WHERE state <> 'final'");
+        tables.awaitZero("all payments are final", "SELECT COUNT(*) FROM sent WHERE state <> 'final'");
     }
 
-    /** Waits until the books have the block, and all is packed. */
+    /** Waits until the books have the block. */
     Map<String, Long> settledBytes(long height) {
-        tables.awaitZero("the books are current", "SELECT 1 WHERE (SELECT MAX(height) FROM book_block) < " + height);
-        tables.awaitPacked();
+        tables.awaitBooks(height);
         return tables.bytes();
     }
 

@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -25,6 +26,8 @@ public final class SalesBench {
     private static final int BUSY_SHOP = 32;
     private static final int ROUNDS = 7;
     private static final int FIRST_ROUNDS = 6;
+    private static final int LIGHT_ROUNDS = 3;
+    private static final int STEADY_RATE = 50;
 
     /** The compilers are quiet below this share of the services' CPU time. */
     private static final double QUIET_SHARE = 0.1;
@@ -82,14 +85,12 @@ public final class SalesBench {
             awaitQuietCompilers(turns, first);
             if (has(Row.MAIN)) {
                 atFullLoad("spend and earn", measure(turns, Row.MAIN, first, FULL_LOAD, plan.round()));
-                backlog(turns, "main");
                 memory(turns);
             }
             if (has(Row.SPEND)) {
-                // Packing the sales of the main row must not count for this one.
-                turns.awaitPacking();
+                // The work that the main row has left must not count for this one.
+                turns.settle();
                 atFullLoad("spend only", measure(turns, Row.SPEND, SaleKind.SPEND, FULL_LOAD, plan.round()));
-                backlog(turns, "spend");
             }
             if (has(Row.REDEMPTION)) {
                 atFullLoad("redemption", measure(turns, Row.REDEMPTION, SaleKind.REDEMPTION, FULL_LOAD, plan.round()));
@@ -140,10 +141,18 @@ public final class SalesBench {
         String name = row.name().toLowerCase(Locale.ROOT);
         plan.recordings().ifPresent(folder -> startRecording(turns.current(), folder, name));
         turns.each(network -> network.sell(kind, tills, round.dividedBy(3)));
+        showBacklog(turns, "before " + name);
         List<Rounds<SalesRound>> rounds =
                 turns.rounds(ROUNDS, network -> shown(name, network, network.sell(kind, tills, round)));
         plan.recordings().ifPresent(_ -> stopRecording(turns.current()));
+        showBacklog(turns, "after " + name);
         return rounds;
+    }
+
+    /** A rate is sustained only if the backlog does not grow. */
+    private void showBacklog(Turns turns, String when) {
+        turns.each(network -> when + ", " + network.name() + ": " + network.backlog())
+                .forEach(report::progress);
     }
 
     private void atFullLoad(String kind, List<Rounds<SalesRound>> rounds) {
@@ -161,10 +170,6 @@ public final class SalesBench {
         addMedian(kind + ", wallet's CPU per sale", "ms", rounds, round -> round.perSale(Usage::walletMillis));
     }
 
-    private void backlog(Turns turns, String row) {
-        add("not packed after the " + row + " row", "payments", turns.each(network -> (double) network.unpacked()));
-    }
-
     private void memory(Turns turns) {
         add(
                 "resident memory, wallet",
@@ -179,7 +184,7 @@ public final class SalesBench {
 
     private void atLightLoad(Turns turns, Duration round) {
         if (has(Row.LATENCY)) {
-            turns.awaitPacking();
+            turns.settle();
             List<Rounds<SalesRound>> rounds = measure(turns, Row.LATENCY, SaleKind.SPEND, BUSY_SHOP, round);
             addMedian("spend only, " + BUSY_SHOP + " tills, p50", "ms", rounds, SalesRound::p50Millis);
         }
@@ -188,7 +193,7 @@ public final class SalesBench {
                     "a node's CPU per block of one sale",
                     "ms",
                     measure(turns, Row.BLOCKS, SaleKind.SPEND, 1, round),
-                    each -> each.used(Usage::nodesMillis) / each.used(Usage::blocks) / ShopNetwork.VALIDATORS);
+                    each -> each.perBlock(Usage::nodesMillis) / ShopNetwork.VALIDATORS);
         }
     }
 
@@ -224,7 +229,6 @@ public final class SalesBench {
         }
     }
 
-    /** The rate is sustained if the number of payments that wait for packing does not grow. */
     private void transfers() {
         try (Turns turns = new Turns()) {
             turns.add(() -> start(Version.current(plan.checkout()), Variant.TRANSFERS, "transfers"));
@@ -233,31 +237,55 @@ public final class SalesBench {
                             turns.add(() -> start(Version.release(release), Variant.TRANSFERS, "release-transfers")));
             firstLoad(turns, SaleKind.TRANSFER);
             awaitQuietCompilers(turns, SaleKind.TRANSFER);
-            add("not packed before the transfers row", "payments", turns.each(network -> (double) network.unpacked()));
             List<Rounds<SalesRound>> rounds = measure(turns, Row.TRANSFERS, SaleKind.TRANSFER, FULL_LOAD, plan.round());
             atFullLoad("coin transfer", rounds);
             addMedian("coin transfer, p50", "ms", rounds, SalesRound::p50Millis);
-            backlog(turns, "transfers");
             memory(turns);
+            add("coin transfer, kept per transfer", "bytes", turns.each(ShopNetwork::keptBytesPerTransfer));
+            transfersAtLightLoad(turns);
             turns.each(ShopNetwork::checkLedger);
         }
     }
 
+    private void transfersAtLightLoad(Turns turns) {
+        List<Rounds<SalesRound>> single = lightRounds(
+                turns,
+                "one client",
+                network -> network.sell(SaleKind.TRANSFER, 1, plan.round().dividedBy(2)));
+        addMedian("wallet's CPU per block of one transfer", "ms", single, each -> each.perBlock(Usage::walletMillis));
+        addMedian(
+                "a node's CPU per block of one transfer",
+                "ms",
+                single,
+                each -> each.perBlock(Usage::nodesMillis) / ShopNetwork.VALIDATORS);
+        String load = STEADY_RATE + " transfers/s";
+        List<Rounds<SalesRound>> paced =
+                lightRounds(turns, load, network -> network.sellAtRate(SaleKind.TRANSFER, STEADY_RATE, plan.round()));
+        addMedian("time to final at " + load + ", p50", "ms", paced, SalesRound::p50Millis);
+        addMedian("time to final at " + load + ", p99", "ms", paced, SalesRound::p99Millis);
+    }
+
+    /** Each turn begins with uncounted transfers, because the timeouts after a suspension would decide the p99. */
+    private List<Rounds<SalesRound>> lightRounds(Turns turns, String name, Function<ShopNetwork, SalesRound> round) {
+        return turns.rounds(LIGHT_ROUNDS, network -> {
+            network.sell(SaleKind.TRANSFER, 1, plan.round().dividedBy(5));
+            return shown(name, network, round.apply(network));
+        });
+    }
+
     private void longRun() {
-        try (ShopNetwork network = start(Version.current(plan.checkout()), Variant.ALWAYS_PACKING, "long")) {
+        try (ShopNetwork network = start(Version.current(plan.checkout()), Variant.USUAL, "long")) {
             plan.recordings().ifPresent(folder -> startRecording(network, folder, "long"));
             List<Double> rates = new ArrayList<>();
             for (int tenth = 1; tenth <= TENTHS; tenth++) {
                 SalesRound round = network.sell(SaleKind.SPEND_AND_EARN, FULL_LOAD, Math.ceilDiv(plan.sales(), TENTHS));
                 rates.add(round.perSecond());
                 String what = "tenth %d of %,d sales, %s".formatted(tenth, plan.sales(), database.title());
-                String note = "%,d payments not packed; %s".formatted(network.unpacked(), details(round));
+                String note = network.backlog() + "; " + details(round);
                 report.add(Figure.of("t", what, round.perSecond(), "sales/s", note));
             }
             add("last tenth against the second", "×", List.of(rates.getLast() / rates.get(1)));
             plan.recordings().ifPresent(_ -> stopRecording(network));
-            ShopNetwork.awaitPacking(List.of(network));
-            add("not packed when packing has ended", "payments", List.of((double) network.unpacked()));
             report.progress(network.checkLedger());
         }
     }

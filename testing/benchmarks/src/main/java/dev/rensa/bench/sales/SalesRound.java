@@ -3,7 +3,7 @@ package dev.rensa.bench.sales;
 import java.util.function.ToDoubleFunction;
 
 /** The figures of a time in which tills have sold. */
-record SalesRound(int sales, double seconds, double p50Millis, Usage before, Usage after) {
+record SalesRound(int sales, double seconds, double p50Millis, double p99Millis, Usage before, Usage after) {
 
     /**
      * What the processes have used since their start.
@@ -37,6 +37,10 @@ record SalesRound(int sales, double seconds, double p50Millis, Usage before, Usa
     /** The compilers' share of the services' CPU time. It is negative if a compiler thread has ended. */
     double compilersShare() {
         return used(Usage::compilersMillis) / (used(Usage::compilersMillis) + used(Usage::servicesMillis));
+    }
+
+    double perBlock(ToDoubleFunction<Usage> what) {
+        return used(what) / used(Usage::blocks);
     }
 
     double perSale(ToDoubleFunction<Usage> what) {

@@ -5,7 +5,6 @@ import dev.rensa.bench.database.DistantPostgres;
 import dev.rensa.bench.database.ServiceTables;
 import dev.rensa.bench.network.DefaultNetwork;
 import dev.rensa.bench.sales.SalesRound.Usage;
-import dev.rensa.network.cluster.Await;
 import dev.rensa.network.cluster.LocalNode;
 import dev.rensa.network.cluster.LocalWallet;
 import dev.rensa.network.cluster.NodeProbe;
@@ -18,7 +17,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -29,16 +27,10 @@ final class ShopNetwork implements AutoCloseable {
 
     static final int VALIDATORS = 4;
 
-    /** A wallet packs a payment after three leases at the earliest. */
     private static final Map<String, String> SETTINGS = Map.ofEntries(
             Map.entry(LocalWallet.ADMIN_KEY_SETTING, Shops.ADMIN),
             Map.entry("rensa.wallet.passphrase", "the passphrase of this benchmark"),
-            Map.entry("rensa.wallet.access.requests-per-second", "1000000"),
-            Map.entry("rensa.wallet.lease", "3s"),
-            Map.entry("rensa.wallet.packing.after", "9s"));
-
-    /** Longer than the time between two passes of packing. */
-    private static final Duration QUIET = Duration.ofSeconds(11);
+            Map.entry("rensa.wallet.access.requests-per-second", "1000000"));
 
     private final Version version;
     private final Map<String, String> settings = new HashMap<>(SETTINGS);
@@ -50,6 +42,7 @@ final class ShopNetwork implements AutoCloseable {
     private final Shops shops;
     private final Tills tills;
     private final long firstHeight;
+    private final long firstBytes;
 
     /** A suspended process would outlive Ctrl+C. */
     private final Thread resumeAtExit = new Thread(this::resume);
@@ -61,9 +54,7 @@ final class ShopNetwork implements AutoCloseable {
         USUAL,
         /** The wallet reaches PostgreSQL over a relay, and the server has a standby. */
         DISTANT,
-        /** Packing never yields to sales. */
-        ALWAYS_PACKING,
-        /** Packing never yields, and the customers have coins. */
+        /** The customers have coins. */
         TRANSFERS
     }
 
@@ -76,9 +67,7 @@ final class ShopNetwork implements AutoCloseable {
         distant =
                 postgres.filter(_ -> variant == Variant.DISTANT).map(server -> new DistantPostgres(server, directory));
         distant.ifPresent(server -> settings.putAll(server.settings("wallet")));
-        if (variant == Variant.ALWAYS_PACKING || variant == Variant.TRANSFERS) {
-            settings.put("rensa.wallet.packing.max-delay", "0s");
-        }
+        settings.putAll(BaselinePacking.AT_ONCE);
         tables = postgres.map(BenchPostgres::tables)
                 .orElseGet(() -> new ServiceTables("jdbc:sqlite:" + directory.resolve("wallet/wallet.db")));
         Runtime.getRuntime().addShutdownHook(resumeAtExit);
@@ -88,6 +77,7 @@ final class ShopNetwork implements AutoCloseable {
             if (variant == Variant.TRANSFERS) {
                 shops.giveCoins(network.fundedWallet("bank"));
             }
+            firstBytes = variant == Variant.TRANSFERS ? keptBytes() : 0;
             firstHeight = leadingNode().status().height() + 1;
         } catch (RuntimeException | AssertionError e) {
             close();
@@ -123,11 +113,26 @@ final class ShopNetwork implements AutoCloseable {
         return sell(usage(), kind, Math.min(tillCount, sales), () -> begun.getAndIncrement() < sales);
     }
 
+    SalesRound sellAtRate(SaleKind kind, int perSecond, Duration duration) {
+        Duration interval = Duration.ofSeconds(1).dividedBy(perSecond);
+        return timed(usage(), () -> tills.sellEvery(interval, wallet(), kind, (int) duration.dividedBy(interval)));
+    }
+
     private SalesRound sell(Usage before, SaleKind kind, int tillCount, BooleanSupplier goesOn) {
+        return timed(before, () -> tills.sell(wallets, kind, tillCount, goesOn));
+    }
+
+    private SalesRound timed(Usage before, Supplier<long[]> selling) {
         long start = System.nanoTime();
-        long[] nanos = tills.sell(wallets, kind, tillCount, goesOn);
+        long[] nanos = selling.get();
         double seconds = (System.nanoTime() - start) / 1e9;
-        return new SalesRound(nanos.length, seconds, nanos[nanos.length / 2] / 1e6, before, usage());
+        return new SalesRound(
+                nanos.length,
+                seconds,
+                nanos[nanos.length / 2] / 1e6,
+                nanos[nanos.length * 99 / 100] / 1e6,
+                before,
+                usage());
     }
 
     /** Runs a measurement while a second replica shares the database. */
@@ -142,18 +147,32 @@ final class ShopNetwork implements AutoCloseable {
         }
     }
 
-    /** Sent and received payments that are not packed, also those of a kind that this version never packs. */
-    long unpacked() {
-        return tables.number("SELECT (SELECT COUNT(*) FROM transfer) + (SELECT COUNT(*) FROM received_payment)");
+    /** Describes the work that the wallet has left for later. */
+    String backlog() {
+        long blocks = leadingNode().status().height() - tables.number("SELECT MAX(height) FROM book_block");
+        long unpacked = new BaselinePacking(tables).backlog();
+        return "%,d blocks not in the books".formatted(blocks)
+                + (unpacked == 0 ? "" : ", %,d payments not packed".formatted(unpacked));
     }
 
-    /** Waits until these wallets pack nothing more. */
-    static void awaitPacking(List<ShopNetwork> networks) {
-        AtomicLong last = new AtomicLong(-1);
-        Await.until("packing has ended", Duration.ofMinutes(30), QUIET, last::toString, () -> {
-            long unpacked = networks.stream().mapToLong(ShopNetwork::unpacked).sum();
-            return last.getAndSet(unpacked) == unpacked;
-        });
+    /** Waits until the wallet has done that work. */
+    void settle() {
+        tables.awaitBooks(leadingNode().status().height());
+        new BaselinePacking(tables).awaitEnd();
+    }
+
+    /** How much the database has grown for each transfer so far. Only for {@link Variant#TRANSFERS}. */
+    double keptBytesPerTransfer() {
+        return (double) (keptBytes() - firstBytes) / tills.sales().size();
+    }
+
+    /** The wallet keeps only the latest followed blocks. */
+    private long keptBytes() {
+        settle();
+        Map<String, Long> bytes = tables.bytes();
+        bytes.keySet().removeAll(BaselinePacking.UNPACKED_TABLES);
+        bytes.remove("followed_block");
+        return bytes.values().stream().mapToLong(Long::longValue).sum();
     }
 
     /** Fails unless the ledger has exactly the sales of the tills. Returns a sentence with the totals. */

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
@@ -16,6 +17,10 @@ final class Tills {
     private static final String FINAL = "\"state\":\"final\"";
     private static final int REPETITIONS = 20;
     private static final Duration PAUSE = Duration.ofMillis(250);
+    private static final Duration TIME_TO_CONNECT = Duration.ofMillis(200);
+
+    /** At 50 sales per second, a till is late only after a sale that took two seconds. */
+    private static final int PACED_TILLS = 100;
 
     private final Shops shops;
     private final List<SaleKind> sales = new ArrayList<>();
@@ -36,9 +41,35 @@ final class Tills {
      * @return the times of the sales in nanoseconds, in ascending order
      */
     long[] sell(List<LocalWallet> wallets, SaleKind kind, int tills, BooleanSupplier goesOn) {
+        return atEach(tills, till -> sellAt(till, wallets, kind, goesOn));
+    }
+
+    /**
+     * Begins sales at a fixed interval, whether or not earlier ones have ended. Each time counts from the planned start,
+     * so a slow wallet cannot lower its own load. Returns the times as {@link #sell} does.
+     */
+    long[] sellEvery(Duration interval, LocalWallet wallet, SaleKind kind, int count) {
+        long first = System.nanoTime() + TIME_TO_CONNECT.toNanos();
+        return atEach(PACED_TILLS, till -> {
+            LongStream.Builder nanos = LongStream.builder();
+            try (TillConnection connection = new TillConnection(wallet.url())) {
+                for (int sale = till; sale < count; sale += PACED_TILLS) {
+                    long start = first + sale * interval.toNanos();
+                    while (start - System.nanoTime() > 0) {
+                        LockSupport.parkNanos(start - System.nanoTime());
+                    }
+                    sellOnce(connection, kind);
+                    nanos.add(System.nanoTime() - start);
+                }
+            }
+            return nanos.build().toArray();
+        });
+    }
+
+    private static long[] atEach(int tills, Function<Integer, long[]> selling) {
         return IntStream.range(0, tills)
                 .boxed()
-                .gather(Gatherers.mapConcurrent(tills, till -> sellAt(till, wallets, kind, goesOn)))
+                .gather(Gatherers.mapConcurrent(tills, selling))
                 .flatMapToLong(LongStream::of)
                 .sorted()
                 .toArray();
@@ -52,16 +83,20 @@ final class Tills {
             int turn = till;
             do {
                 long start = System.nanoTime();
-                String answer = ended(connections.get(turn++ % connections.size()), shops.sale(kind, next(kind)));
-                if (!answer.contains(FINAL) || (kind.earned > 0 && !answer.contains("\"earnState\":\"final\""))) {
-                    throw new IllegalStateException("a sale did not become final: " + answer);
-                }
+                sellOnce(connections.get(turn++ % connections.size()), kind);
                 nanos.add(System.nanoTime() - start);
             } while (goesOn.getAsBoolean());
         } finally {
             connections.forEach(TillConnection::close);
         }
         return nanos.build().toArray();
+    }
+
+    private void sellOnce(TillConnection connection, SaleKind kind) {
+        String answer = ended(connection, shops.sale(kind, next(kind)));
+        if (!answer.contains(FINAL) || (kind.earned > 0 && !answer.contains("\"earnState\":\"final\""))) {
+            throw new IllegalStateException("a sale did not become final: " + answer);
+        }
     }
 
     /** A wallet that was suspended sees a standstill for a moment, and then answers without waiting. */

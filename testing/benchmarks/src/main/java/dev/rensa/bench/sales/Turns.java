@@ -38,10 +38,9 @@ final class Turns implements AutoCloseable {
                 .toList();
     }
 
-    /** Lets all versions pack what a full load has left. */
-    void awaitPacking() {
-        networks.forEach(ShopNetwork::resume);
-        ShopNetwork.awaitPacking(networks);
+    /** Lets each version finish the work that a full load has left. */
+    void settle() {
+        networks.forEach(network -> only(network).settle());
     }
 
     private ShopNetwork only(ShopNetwork running) {
