@@ -173,6 +173,8 @@ wallet:
   enabled: true
   # -- Number of replicas. More than one needs PostgreSQL. A restore needs 0, which also suspends the wallet's backup
   replicas: 1
+  # -- Confirms the one upgrade from 0.6 or earlier, which converts the database and needs a backup for its rollback (docs/operate/upgrades.md). The old pods stop first, and the new ones get a week to start
+  convertPayments: false
   image:
     # -- Repository
     repository: rensa/wallet

@@ -10,6 +10,9 @@ metadata:
     app.kubernetes.io/part-of: rensa
     app.kubernetes.io/version: "0.6.0-SNAPSHOT"
     app.kubernetes.io/managed-by: kustomize
+  annotations:
+    # Tells later charts that the upgrade needs no wallet.convertPayments.
+    rensa/payments: compact
 data:
   application.properties: |
     quarkus.http.host=0.0.0.0

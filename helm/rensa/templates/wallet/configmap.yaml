@@ -23,6 +23,9 @@ metadata:
   name: {{ include "rensa.fullname" . }}-wallet
   labels:
     {{- include "rensa.labels" (dict "root" $ "component" "wallet") | nindent 4 }}
+  annotations:
+    # Tells later charts that the upgrade needs no wallet.convertPayments.
+    rensa/payments: compact
 data:
   application.properties: |
     {{- include "rensa.wallet.properties" . | trim | nindent 4 }}

@@ -1,5 +1,7 @@
 {{- if .Values.wallet.enabled }}
 {{- $name := printf "%s-wallet" (include "rensa.fullname" .) }}
+{{- /* The conversion gets a week, because its time grows with the number of payments. */}}
+{{- $startMinutes := empty .Values.wallet.convertPayments | ternary 60 10080 }}
 apiVersion: apps/v1
 kind: Deployment
 metadata:
@@ -9,9 +11,14 @@ metadata:
 spec:
   replicas: {{ .Values.wallet.replicas }}
   # Longer than the startup probe. Helm would otherwise report a failure while a pod still migrates.
-  progressDeadlineSeconds: 4200
+  progressDeadlineSeconds: {{ add $startMinutes 10 | mul 60 }}
   strategy:
+    {{- if .Values.wallet.convertPayments }}
+    # The conversion shuts the old pods out, so they finish their requests before it begins.
+    type: Recreate
+    {{- else }}
     {{- include "rensa.strategy" .Values.wallet | nindent 4 }}
+    {{- end }}
   selector:
     matchLabels:
       {{- include "rensa.selector" (dict "root" $ "component" "wallet") | nindent 6 }}
@@ -37,7 +44,7 @@ spec:
               containerPort: 8090
             - name: management
               containerPort: 9000
-          {{- include "rensa.probes" (dict "minutes" 60 "reason" "Long enough to migrate a large database, which an end would begin again.") | nindent 10 }}
+          {{- include "rensa.probes" (dict "minutes" $startMinutes "reason" "Long enough to migrate a large database, which an end would begin again.") | nindent 10 }}
           {{- /* With SQLite no other pod can take the clients, and the successor waits for this one. */}}
           {{- if .Values.wallet.postgresql.enabled }}
           {{- include "rensa.drain" . | nindent 10 }}
