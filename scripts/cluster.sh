@@ -10,7 +10,7 @@ CLUSTER_RELEASED_PLAIN=105ee3c9
 CLUSTER_RELEASED_LAST=41891b9b
 # The release before the last one. Its nodes still work as peers, but wallet and explorer refuse them.
 CLUSTER_RELEASED_BEFORE_LAST=79968f20
-# The first release with tills. ./rensa test upgrade runs its wallet beside this one.
+# The first release with tills. ./rensa test upgrade converts its database while its wallet runs.
 CLUSTER_RELEASED_SALES=12932791
 CLUSTER_TAG=cluster-test
 

@@ -30,8 +30,6 @@ wallet:
     quarkus.tls.identity.trust-store.pem.certs: /etc/rensa/tls/ca.crt
     quarkus.http.proxy.proxy-address-forwarding: true
     quarkus.http.proxy.trusted-proxies: @proxy@
-    quarkus.flyway.ignore-future-migrations: true
-    quarkus.flyway.postgresql.ignore-future-migrations: true
     rensa.wallet.webhooks.allowed-hosts: @operator@
   affinity:
     nodeAffinity:

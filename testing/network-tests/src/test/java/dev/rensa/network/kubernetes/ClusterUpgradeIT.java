@@ -1,6 +1,7 @@
 package dev.rensa.network.kubernetes;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -11,35 +12,47 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The released chart and images, upgraded to this checkout and rolled back while a client pays. These upgrades skip
+ * The released chart and images, upgraded to this checkout while a client pays. These upgrades skip
  * releases, so the client repeats its request until the new wallet has an upgraded node.
  */
 @Tag("cluster")
 class ClusterUpgradeIT {
 
-    /** Without it a wallet refuses a database that a newer version has migrated; see docs/operate/upgrades.md. */
-    private static final String PERMIT_ROLLBACK =
-            "--set=wallet.config.quarkus\\.flyway\\.ignore-future-migrations=true";
+    private static final String WALLET = "app.kubernetes.io/component=wallet";
 
+    /** The rollback restores no backup, as after {@code --atomic}. The rehearsal has the rollback with a backup. */
     @Test
-    void shouldPayOnceThroughAnUpgradeAndARollback() {
+    void shouldPayOnceThroughAnUpgradeAndAMistakenRollback() {
         try (Namespace namespace = Namespace.create()) {
             Installation network = new Installation(namespace);
             String released = System.getProperty("cluster.released.tag");
             namespace.createSecret("wallet-admin", "admin-key", Installation.KEY);
-            network.install(
-                    Path.of(System.getProperty("cluster.released.chart")), released, ClusterIT.VALUES, PERMIT_ROLLBACK);
+            network.install(Path.of(System.getProperty("cluster.released.chart")), released, ClusterIT.VALUES);
             network.awaitAgreement(3);
             Shop shop = new Shop(namespace, network);
 
-            shop.payDuring(() -> network.install(ClusterIT.VALUES));
+            assertThatThrownBy(() -> network.install(ClusterIT.VALUES)).hasMessageContaining("wallet.convertPayments");
+            shop.payDuring(() -> network.install(ClusterIT.VALUES, Installation.CONVERT));
 
             assertThat(images(namespace)).hasSize(5).allMatch(image -> image.endsWith(Namespace.TAG));
             shop.assertEachPaidOnce(3);
 
-            shop.payDuring(() -> namespace.helm("rollback", "rensa", "--wait", "--timeout=6m"));
+            namespace.helm("rollback", "rensa");
 
-            assertThat(images(namespace)).hasSize(5).allMatch(image -> image.endsWith(released));
+            namespace.kubectl("rollout", "status", "statefulset/rensa-node", "--timeout=6m");
+            network.await(
+                    "all pods run the release",
+                    () -> images(namespace).stream().allMatch(image -> image.endsWith(released)));
+            network.awaitAgreement(3);
+            network.awaitIndex();
+            network.await(
+                    "the released wallet has refused the database",
+                    () -> namespace
+                            .ofPods(WALLET, ".status.containerStatuses[0].lastState.terminated.reason")
+                            .contains("Error"));
+
+            network.install(ClusterIT.VALUES, Installation.CONVERT);
+
             shop.assertEachPaidOnce(3);
             network.awaitIndex();
         }
@@ -61,7 +74,7 @@ class ClusterUpgradeIT {
             network.awaitAgreement(4);
             Shop shop = new Shop(namespace, network);
 
-            shop.payDuring(() -> network.install("--reset-then-reuse-values"));
+            shop.payDuring(() -> network.install("--reset-then-reuse-values", Installation.CONVERT));
 
             assertThat(images(namespace)).hasSize(6).allMatch(image -> image.endsWith(Namespace.TAG));
             assertThat(rules(network, 0)).isEqualTo(1);

@@ -34,6 +34,7 @@ final class ProductionRelease {
 
     private static final List<String> SERVICES = List.of("node", "wallet", "explorer");
     private static final String NEXT_TAG = "rehearsal";
+    private static final String OLD_BACKUPS = "released-wallet-backup";
     private static final List<String> SCHEDULES = List.of("cronjob/rensa-backup", "cronjob/rensa-wallet-backup");
 
     /** A node keeps three intervals. The tills would need a quarter of an hour for those of the usual genesis. */
@@ -98,12 +99,23 @@ final class ProductionRelease {
         createClaim("ledger-backup", "{}", Surroundings.MACHINE);
         createClaim("wallet-backup", "{}", MACHINES.primary());
         createClaim("data-rensa-node-" + FOLLOWER, "{app.kubernetes.io/instance: rensa}", Surroundings.MACHINE);
-        install("released", checkout.getFileName().toString());
+        createClaim(OLD_BACKUPS, "{app.kubernetes.io/instance: rensa}", MACHINES.primary());
+        runReleased(checkout, 2);
     }
 
-    /** Uses nothing that the last release lacks, so that a rollback needs no pause. */
+    /** Installs the last release's chart. Only the rehearsal starts backups of its wallet. */
+    void runReleased(Path checkout, int wallets) {
+        install(
+                "released",
+                checkout.getFileName().toString(),
+                "--set=wallet.replicas=" + wallets,
+                "--set=wallet.backup.existingSecret=wallet-passwords,wallet.backup.existingClaim=" + OLD_BACKUPS,
+                "--set=wallet.backup.schedule=@yearly");
+    }
+
+    /** Uses nothing that the last release's nodes lack, and leaves its wallet's backups alone. */
     void upgradeAsItIs() {
-        install("next", NEXT_TAG);
+        install("next", NEXT_TAG, Installation.CONVERT);
     }
 
     /** Installs the guide's values. The later files adapt them to this cluster. */
@@ -114,11 +126,6 @@ final class ProductionRelease {
                         folder.write("next-values.yaml", RehearsalFolder.template("next-values.yaml", Map.of())))
                 .map(file -> "--values=" + file);
         install("next", NEXT_TAG, Stream.concat(added, Stream.of(more)).toArray(String[]::new));
-    }
-
-    void rollBack(Path checkout) {
-        NAMESPACE.helm("rollback", "rensa", "--wait", "--timeout=12m");
-        awaitImages(checkout.getFileName().toString());
     }
 
     void awaitScheduledBackups(Instant after) {
@@ -159,8 +166,12 @@ final class ProductionRelease {
         upgrade("--set=node.stopped=true,wallet.replicas=0,explorer.enabled=false");
         String log = RESTORE.run(folder.path(), "job restore");
         RESTORE.run(folder.path(), "job import-" + FOLLOWER);
-        RESTORE.run(folder.path(), "job wallet-restore");
+        restoreWallet();
         return log;
+    }
+
+    void restoreWallet() {
+        RESTORE.run(folder.path(), "job wallet-restore");
     }
 
     /** The command of the last release has no option for it. The network's hash changes, so it is not pinned. */

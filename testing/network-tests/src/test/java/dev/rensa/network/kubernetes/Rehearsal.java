@@ -31,6 +31,11 @@ public final class Rehearsal {
     /** The steps keep some validator away for about its ten minutes, so this alert may fire or not. */
     private static final String VALIDATOR_ABSENT = "RensaValidatorAbsent";
 
+    /** Files for later steps, which may run in another process. */
+    private static final String BACKUP_TIME = "time-of-old-backup";
+
+    private static final String KNOWN_DIVERGENCE = "divergence-of-rollback";
+
     private enum Kind {
         /** The later steps need it. */
         SETUP,
@@ -73,9 +78,9 @@ public final class Rehearsal {
                 new Step("surroundings", Kind.SETUP, this::startSurroundings),
                 new Step("install", Kind.SETUP, this::install),
                 new Step("open", Kind.SETUP, this::open),
-                new Step("upgrade", Kind.SELLING, release::upgradeAsItIs),
-                new Step("rollback", Kind.SELLING, () -> release.rollBack(released)),
-                new Step("upgrade-again", Kind.SELLING, release::upgrade),
+                new Step("upgrade", Kind.SELLING, this::backUpAndUpgrade),
+                new Step("rollback", Kind.SELLING, this::rollBack),
+                new Step("upgrade-again", Kind.SELLING, this::upgradeAgain),
                 new Step("switch", Kind.SELLING, () -> PruningNodes.switchRules(release.files())),
                 new Step("cards", Kind.SELLING, () -> business.handOutCards()),
                 new Step(
@@ -87,7 +92,7 @@ public final class Rehearsal {
                 new Step("power-cut", Kind.SELLING, this::cutPower),
                 new Step("failover", Kind.SELLING, () -> database.failOver(business::awaitSales)),
                 new Step("power-back", Kind.SELLING, this::restorePower, Set.of(POD_DOWN)),
-                new Step("audit", Kind.AUDIT, () -> audit("audit")),
+                new Step("audit", Kind.AUDIT, this::auditAfterFaults),
                 new Step("restore", Kind.SELLING, this::loseEverythingAndRestore, Set.of(GONE, DIVERGED)),
                 new Step("final-audit", Kind.AUDIT, () -> audit("final-audit"), Set.of(DIVERGED)));
     }
@@ -143,13 +148,21 @@ public final class Rehearsal {
             report.check(name, () -> {
                 fired.addAll(alerts.since(start, "firing"));
                 pending.addAll(alerts.since(start, "pending"));
-                assertThat(fired.stream().filter(alert -> !alert.equals(VALIDATOR_ABSENT)))
+                assertThat(fired.stream().filter(alert -> !isOptional(alert, step)))
                         .as("the alerts that fired")
                         .containsExactlyInAnyOrderElementsOf(step.alerts());
             });
         }
         report.addStep(
                 name, start, sells && business != null ? business.tills() : List.of(), step.alerts(), fired, pending);
+    }
+
+    /** The alert for the wallet's rollback lasts an hour. The step {@code audit} checks that it had no other cause. */
+    private static boolean isOptional(String alert, Step step) {
+        return alert.equals(VALIDATOR_ABSENT)
+                || (alert.equals(DIVERGED)
+                        && !step.name().equals("upgrade")
+                        && !step.alerts().contains(DIVERGED));
     }
 
     private void assertSalesGoOn(Instant start) {
@@ -186,6 +199,60 @@ public final class Rehearsal {
         business().found();
         business.openTills();
         business.awaitSales();
+    }
+
+    /** Unlike in the manual, the tills return before the conversion, so that it finds open payments. */
+    private void backUpAndUpgrade() throws IOException, InterruptedException {
+        business.closeTills();
+        folder.write(BACKUP_TIME, Instant.now().toString());
+        release.backUpWallet();
+        business.openTills();
+        release.upgradeAsItIs();
+    }
+
+    /** Follows "Return to 0.6" in docs/operate/upgrades.md. The audit shows that no repeated sale was paid twice. */
+    private void rollBack() throws IOException, InterruptedException {
+        business.closeTills();
+        release.runReleased(released, 0);
+        database.emptyWallet();
+        release.restoreWallet();
+        release.runReleased(released, 1);
+        repeatSales("rollback", Instant.parse(folder.read(BACKUP_TIME)));
+        business.awaitSales();
+        release.runReleased(released, 2);
+    }
+
+    private void repeatSales(String cause, Instant since) throws IOException, InterruptedException {
+        int repeated = business.tills().stream()
+                .mapToInt(till -> till.repeatSince(since))
+                .sum();
+        report.note("After the %s the tills repeated %d later sales with their old keys.".formatted(cause, repeated));
+        business.openTills();
+    }
+
+    private void upgradeAgain() {
+        release.upgrade(Installation.CONVERT);
+        business.awaitSales();
+        folder.write(KNOWN_DIVERGENCE, lastDivergence());
+    }
+
+    /** Empty if there is none, or the wallet does not answer. */
+    private String lastDivergence() {
+        return proxy.get("/wallet/status", release.adminKey())
+                .at("/reconciliation/lastDivergence/atMillis")
+                .asText();
+    }
+
+    private boolean hasNewDivergence() {
+        String last = lastDivergence();
+        return !last.isEmpty() && !last.equals(folder.read(KNOWN_DIVERGENCE));
+    }
+
+    private void auditAfterFaults() {
+        audit("audit");
+        assertThat(hasNewDivergence())
+                .as("the wallet has diverged since the rollback")
+                .isFalse();
     }
 
     private void cutPower() {
@@ -228,11 +295,7 @@ public final class Rehearsal {
         release.upgrade("--set=wallet.replicas=1", trustedBlock);
         Instant started = Instant.now();
         report.check("restore", () -> awaitLostSales(chainSaved, walletSaved));
-        int repeated = business.tills().stream()
-                .mapToInt(till -> till.repeatSince(walletSaved))
-                .sum();
-        report.note("After the restore the tills repeated %d later sales with their old keys.".formatted(repeated));
-        business.openTills();
+        repeatSales("restore", walletSaved);
         release.upgrade(trustedBlock);
         business.awaitSales();
         release.awaitScheduledBackups(started);
@@ -249,11 +312,7 @@ public final class Rehearsal {
                         && entry.ended().isBefore(walletSaved))
                 .flatMap(entry -> entry.visit().sales().stream())
                 .toList();
-        NETWORK.await(
-                "the wallet has noticed that the chain went back",
-                () -> proxy.get("/wallet/status", release.adminKey())
-                        .path("reconciliation")
-                        .hasNonNull("lastDivergence"));
+        NETWORK.await("the wallet has noticed that the chain went back", this::hasNewDivergence);
         business.admin().connection().json(HttpCall.of("POST", "restore", "release"));
         NETWORK.await(
                 "the wallet has paid its lost transfers again",

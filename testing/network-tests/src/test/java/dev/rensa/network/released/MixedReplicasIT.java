@@ -1,11 +1,13 @@
 package dev.rensa.network.released;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.rensa.client.Rensa;
 import dev.rensa.client.RensaWallet;
 import dev.rensa.client.TillDesk;
 import dev.rensa.client.amount.Quantity;
-import dev.rensa.client.view.ShopSale;
+import dev.rensa.client.error.RensaException;
 import dev.rensa.fixture.PostgresServer;
 import dev.rensa.network.cluster.LocalNetwork;
 import dev.rensa.network.cluster.LocalWallet;
@@ -16,25 +18,25 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Wallets of a release and of this version share the released shop on PostgreSQL. It needs builds of the
- * releases, so only {@code ./rensa test upgrade} runs it.
+ * A wallet of this version takes over the shop of a released one on PostgreSQL. It needs builds of the releases, so only
+ * {@code ./rensa test upgrade} runs it.
  */
 @Tag("cluster")
 class MixedReplicasIT {
 
     private static final Duration BOUND = ReleasedShop.BOUND;
+    private static final long WELCOME = 10;
 
     @TempDir
     Path home;
 
     @Test
-    void shouldRepeatAndUndoEachOthersSales() throws IOException {
+    void shouldRepeatAndUndoTheSalesOfAReplicaThatItShutsOut() throws IOException {
         Path checkout = checkout("released.sales.checkout");
         try (PostgresServer postgres = PostgresServer.durable();
                 LocalNetwork network = ReleasedShop.DATA.validators(home, ReleasedShop.NODE)) {
@@ -47,18 +49,58 @@ class MixedReplicasIT {
                 network.start(network.nodes().size());
                 released.startFrom(checkout);
                 released.awaitReady();
+                String card = welcome("1001", older);
+
                 present.start();
                 present.awaitReady();
 
-                older.assertSalesRepeat();
+                assertShutOut(released, checkout, ReleasedShop.DATA, card);
                 newer.assertSalesRepeat();
-                newer.assertSalesAreUndoneOnce(older);
-                assertSalesAreShared(older, newer);
+                newer.assertSalesAreUndoneOnce(newer);
             }
         }
     }
 
-    /** Each replica of the last release is replaced, and then the first new one. A successor starts first, as in the chart. */
+    /** Follows "Return to 0.6" in docs/operate/upgrades.md. */
+    @Test
+    void shouldPayOnceThroughTheConversionAndARollbackFromTheBackup() throws IOException {
+        Path checkout = checkout("released.last.checkout");
+        ReleasedData data = new ReleasedData("41891b9b");
+        try (PostgresServer converted = PostgresServer.durable();
+                PostgresServer empty = PostgresServer.durable();
+                LocalNetwork network = data.validators(home, ReleasedShop.NODE);
+                LocalWallet released = new LocalWallet(network, "released", settingsFor(converted));
+                LocalWallet present = new LocalWallet(network, "present", settingsFor(converted));
+                LocalWallet restored = new LocalWallet(network, "restored", settingsFor(empty));
+                ReleasedShop older = new ReleasedShop(data, released);
+                ReleasedShop newer = new ReleasedShop(data, present);
+                ReleasedShop returned = new ReleasedShop(data, restored)) {
+            moveData(checkout, network, released);
+            network.start(network.nodes().size());
+            released.startFrom(checkout);
+            released.awaitReady();
+            String card = welcome("1001", older);
+            runReleased(checkout, "backup", released);
+            sell(older.till(), card, "before");
+
+            present.start();
+            present.awaitReady();
+
+            assertShutOut(released, checkout, data, card);
+            sell(newer.till(), card, "before", "refused", "after");
+            assertThat(balance("1001", newer)).isEqualTo(WELCOME + 3);
+
+            present.stop();
+            runReleased(checkout, "restore", restored);
+            restored.startFrom(checkout);
+            restored.awaitReady();
+
+            sell(returned.till(), card, "before", "refused", "after", "returned");
+            assertThat(balance("1001", returned)).isEqualTo(WELCOME + 4);
+        }
+    }
+
+    /** Two replicas start together on the release's database. Then each is replaced, successor first, as in the chart. */
     @Test
     void shouldFailNoSaleDuringARollingUpdate() throws IOException, InterruptedException {
         Path checkout = checkout("released.last.checkout");
@@ -75,33 +117,42 @@ class MixedReplicasIT {
                 network.start(network.nodes().size());
                 moveData(checkout, network, first);
                 for (LocalWallet replica : List.of(first, second)) {
-                    replica.startFrom(checkout);
-                    tills.add(replica);
+                    replica.start();
                 }
-                List<RensaWallet> customers = Stream.of("1001", "1002", "1003")
-                        .map(number -> keepSelling(number, shop, tills))
-                        .toList();
+                tills.add(first);
+                tills.add(second);
+                List<String> customers = List.of("1001", "1002", "1003");
+                customers.forEach(number -> tills.open(welcome(number, shop)));
                 tills.awaitSales();
 
                 replace(first, third, tills);
                 replace(second, first, tills);
-                replace(third, second, tills);
 
                 int sales = tills.finish();
                 assertThat(customers.stream()
-                                .mapToLong(each -> each.balance("YEN").value().longValueExact())
+                                .mapToLong(each -> balance(each, shop))
                                 .sum())
-                        .isEqualTo(10L * customers.size() + sales);
+                        .isEqualTo(WELCOME * customers.size() + sales);
             }
         }
     }
 
-    private static RensaWallet keepSelling(String number, ReleasedShop shop, BalancedTills tills) {
+    /** Enrols a customer with some YEN, and returns the card. */
+    private static String welcome(String number, ReleasedShop shop) {
         RensaWallet customer = shop.admin().wallets().createCustomer("customer " + number, number);
         String card = shop.admin().cards().create(customer.id()).code().orElseThrow();
-        shop.till().sale("welcome-" + number, card).earn(yen(10)).sendAndWait(BOUND);
-        tills.open(card);
-        return customer;
+        shop.till().sale("welcome-" + number, card).earn(yen(WELCOME)).sendAndWait(BOUND);
+        return card;
+    }
+
+    private static long balance(String number, ReleasedShop shop) {
+        return shop.admin()
+                .wallets()
+                .find(number)
+                .orElseThrow()
+                .balance("YEN")
+                .value()
+                .longValueExact();
     }
 
     private static void replace(LocalWallet old, LocalWallet successor, BalancedTills tills) {
@@ -142,30 +193,30 @@ class MixedReplicasIT {
         assertThat(status).as(Files.readString(log)).isZero();
     }
 
-    private static void assertSalesAreShared(ReleasedShop older, ReleasedShop newer) {
-        RensaWallet customer = newer.admin().wallets().createCustomer("Aiko", "1001");
-        String card = older.admin().cards().create(customer.id()).code().orElseThrow();
-        older.till().sale("welcome", card).earn(yen(500)).sendAndWait(BOUND);
-
-        sellAndUndo("of-the-release", card, older.till(), newer.till());
-        sellAndUndo("of-this-version", card, newer.till(), older.till());
-
-        assertThat(customer.balance("YEN")).isEqualTo(yen(500));
-        for (ReleasedShop replica : List.of(older, newer)) {
-            assertThat(Stream.of("spent", "earned", "refunded", "takenBack").map(sum -> replica.total("YEN", sum)))
-                    .containsExactly(200L, 520L, 950L, 27L);
+    /** The running wallet takes no sale, and cannot start again. */
+    private static void assertShutOut(LocalWallet released, Path checkout, ReleasedData data, String card)
+            throws IOException {
+        try (Rensa client = Rensa.builder(released.url().toString())
+                .apiKey(data.expected().path("tillKey").asText())
+                .retryTime(Duration.ZERO)
+                .build()) {
+            assertThatThrownBy(() -> client.till()
+                            .sale("refused", card)
+                            .spend(yen(1))
+                            .earn(yen(2))
+                            .send())
+                    .isInstanceOf(RensaException.class);
         }
+        released.kill();
+        released.startFrom(checkout);
+        assertThat(released.awaitEnd(BOUND)).isNotZero();
     }
 
-    private static void sellAndUndo(String order, String card, TillDesk seller, TillDesk other) {
-        seller.sale(order, card).spend(yen(100)).earn(yen(10)).sendAndWait(BOUND);
-        ShopSale again = other.sale(order, card).spend(yen(100)).earn(yen(10)).sendAndWait(BOUND);
-        assertThat(again.isRepeated()).isTrue();
-
-        other.refund(order).sendAndWait(BOUND);
-        seller.refund(order).sendAndWait(BOUND);
-
-        assertThat(seller.find(order).orElseThrow().refunds()).hasSize(1);
+    /** Each order adds 1 YEN to the balance. */
+    private static void sell(TillDesk till, String card, String... orders) {
+        for (String order : orders) {
+            till.sale(order, card).spend(yen(1)).earn(yen(2)).sendAndWait(BOUND);
+        }
     }
 
     private static Quantity yen(long amount) {
