@@ -1,10 +1,8 @@
 package dev.rensa.wallet;
 
-import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaCall.Predicates.target;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.assignableTo;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
-import static com.tngtech.archunit.core.domain.JavaClass.Predicates.simpleName;
 import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
 import static com.tngtech.archunit.core.domain.properties.HasOwner.Predicates.With.owner;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
@@ -26,6 +24,7 @@ import dev.rensa.wallet.payment.TransferSubmitter;
 import dev.rensa.wallet.shop.lostkey.LostKeyRecoveries;
 import dev.rensa.wallet.shop.sale.Sales;
 import dev.rensa.wallet.shop.sale.TillRefunds;
+import dev.rensa.wallet.store.conversion.OldTables;
 import dev.rensa.wallet.transfer.Order;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.fate.Fate;
@@ -224,18 +223,30 @@ class HouseRulesTest extends PackageRules {
                 .check(ours());
     }
 
-    /** The feed reads the events of both kinds of payments in one pass. Anyone may use the switch. */
+    /** A start and a restore begin the conversion. */
     @Test
-    void shouldKeepPackingBehindOneClassForEachKindOfPayment() {
+    void shouldKeepTheOldFormsOfPaymentsInTheConversion() throws IOException {
         noClasses()
                 .that()
-                .resideOutsideOfPackages("..store.packed", "..store.search", "..wallet.app..")
+                .resideOutsideOfPackages("..store.conversion", "db.migration")
                 .and()
-                .haveNameNotMatching(".*\\.(SentPayments|ReceivedPayments|JdbcTransferFeed|JdbcArchive)(\\$.*)?")
+                .haveNameNotMatching(".*\\.(WalletDatabase|JdbcArchive)(\\$.*)?")
                 .should()
-                .dependOnClassesThat(resideInAPackage("..store.packed").and(not(simpleName("PackingSwitch"))))
-                .because("each further class must remember both kinds of table, and one that forgets can pay twice")
+                .dependOnClassesThat(resideInAPackage("..store.conversion"))
                 .check(ours());
+
+        String tables = String.join("|", OldTables.RENAMED) + "|" + String.join("|", OldTables.DROPPED);
+        Pattern oldTable = Pattern.compile("\\b(old_|(FROM|JOIN|INTO|UPDATE|TABLE) )(" + tables + ")\\b");
+        try (var files = Files.walk(Paths.get("src/main/java/dev"))) {
+            assertThat(files.filter(file ->
+                            Files.isRegularFile(file) && !file.getParent().endsWith("conversion")))
+                    .isNotEmpty()
+                    .allSatisfy(file -> assertThat(oldTable.matcher(Files.readString(file))
+                                    .results()
+                                    .map(found -> found.group()))
+                            .as("old tables in %s", file)
+                            .isEmpty());
+        }
     }
 
     @Test

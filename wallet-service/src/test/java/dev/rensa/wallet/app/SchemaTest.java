@@ -8,7 +8,7 @@ import dev.rensa.fixture.TableColumns;
 import dev.rensa.service.database.MigrationScript;
 import dev.rensa.wallet.store.JdbcWebhookStore;
 import dev.rensa.wallet.store.WalletDatabase;
-import dev.rensa.wallet.store.packed.PaymentKind;
+import dev.rensa.wallet.store.conversion.Conversion;
 import dev.rensa.wallet.transfer.NoticeType;
 import dev.rensa.wallet.webhook.WebhookStore;
 import java.nio.file.Path;
@@ -27,7 +27,7 @@ import org.flywaydb.core.api.configuration.FluentConfiguration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.sqlite.SQLiteDataSource;
 
 class SchemaTest {
@@ -69,21 +69,27 @@ class SchemaTest {
                         Map.entry("V60__key_wallets.sql", 2127537797),
                         Map.entry("V61__asset_policies.sql", -1186531309),
                         Map.entry("V69__expiry.sql", 1018316704),
-                        Map.entry("V71__received_request.sql", 509237263));
+                        Map.entry("V71__received_request.sql", 509237263),
+                        Map.entry("db.migration.V89__compact_payments", 1),
+                        Map.entry("db.migration.V90__payment_indexes", 1));
     }
 
+    /** Only migration 89 takes tables away, after it has shut older releases out. */
     @ParameterizedTest
-    @ValueSource(strings = {"44", "46", "70", "76", "86"})
-    void shouldTakeNothingFromTheReleasedVersion(String lastReleasedMigration) throws SQLException {
+    @CsvSource({"44, 88", "46, 88", "70, 88", "76, 88", "86, 88", "89, latest"})
+    void shouldTakeNothingFromTheReleasedVersion(String lastReleasedMigration, String target) throws SQLException {
         flyway().target(lastReleasedMigration).load().migrate();
         TableColumns released = new TableColumns(source());
 
-        flyway().load().migrate();
+        flyway().target(target).load().migrate();
 
         new TableColumns(source()).assertUsableBy(released);
     }
 
-    /** The exceptions change few rows: those of former chains, and those of running replicas. */
+    /**
+     * Two exceptions change few rows: those of former chains, and those of running replicas. The third one stops the
+     * former release on purpose.
+     */
     @Test
     void shouldHaveNoStatementThatBlocksTheFormerRelease() throws SQLException {
         flyway().target("44").load().migrate();
@@ -91,6 +97,10 @@ class SchemaTest {
         List<String> blocking = new ArrayList<>();
 
         for (MigrationInfo migration : flyway.info().pending()) {
+            if (migration.getVersion().isNewerThan(Conversion.NEW_TABLES)) {
+                // Migration 90 reads the new tables to list its statements.
+                flyway().target(Conversion.NEW_TABLES).load().migrate();
+            }
             if (!MigrationRules.blocking(MigrationScript.statements(flyway.getConfiguration(), migration))
                     .isEmpty()) {
                 blocking.add(migration.getDescription());
@@ -99,20 +109,7 @@ class SchemaTest {
 
         assertThat(blocking)
                 .as("migrations with statements that MigrationRules does not permit")
-                .containsExactly("former chain", "packed history");
-    }
-
-    /** A payment that was packed earlier lacks such a column. It must read the same before and after it is unpacked. */
-    @Test
-    void shouldAddOnlyColumnsThatStartAsNullToTablesThatArePacked() throws SQLException {
-        flyway().target("70").load().migrate();
-        TableColumns firstPacked = new TableColumns(source());
-
-        flyway().load().migrate();
-
-        for (PaymentKind kind : PaymentKind.values()) {
-            new TableColumns(source()).assertNewColumnsStartAsNull(firstPacked, kind.tables());
-        }
+                .containsExactly("former chain", "packed history", "compact payments");
     }
 
     @Test
@@ -159,7 +156,7 @@ class SchemaTest {
             }
         }
 
-        flyway().load().migrate();
+        flyway().target("45").load().migrate();
 
         assertThat(chainsAndKeys("transfer")).containsExactly("-1 key 1", "-1 null", "0 null");
         assertThat(chainsAndKeys("payout")).containsExactly("-1 key 1", "-1 null", "0 null");

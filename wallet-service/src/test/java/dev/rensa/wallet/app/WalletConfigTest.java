@@ -15,7 +15,6 @@ class WalletConfigTest {
         confirmations              | 0      | is 0 and must be at least 1
         valid-blocks               | 0      | must be at least 1
         lease                      | 1s     | must be at least 2s
-        packing.enabled            | ture   | must be true or false
         access.requests-per-second | 0.5    | is 0.5 and must be at least 1
         webhooks.timeout           | 61s    | must be in the range 1s to 60s
         valid-for                  | 366d   | must be in the range 1s to 365d

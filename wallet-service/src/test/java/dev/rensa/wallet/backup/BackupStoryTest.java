@@ -74,15 +74,15 @@ class BackupStoryTest {
 
     private static final PublicKey RECIPIENT = PublicKey.fromHex("11".repeat(32));
 
-    /** AssetStoryTest restores the tables of assets, and PostgresSaleReplicasTest those of a shop. */
+    /** AssetStoryTest and ConversionTest restore the tables of assets, and PostgresSaleReplicasTest those of a shop. */
     private static final Set<String> MAY_BE_EMPTY = Set.of(
             "webhook_delivery",
-            "former_transaction",
+            "replaced_transaction",
             "received_search",
             "unknown_transaction",
             "divergence",
-            "transfer_operation",
-            "received_operation",
+            "sent_term",
+            "received_term",
             "asset_validity",
             "refunded_sale",
             "mined_refund",
@@ -152,9 +152,8 @@ class BackupStoryTest {
         assertThat(new JdbcTransferFeed(next.database()).epoch())
                 .isGreaterThan(new JdbcTransferFeed(former.database()).epoch());
         assertThat(before)
-                .allSatisfy((table, rows) -> assertThat(rows)
-                        .as(table)
-                        .hasSizeGreaterThan(MAY_BE_EMPTY.contains(table) || table.startsWith("packed_") ? -1 : 0));
+                .allSatisfy((table, rows) ->
+                        assertThat(rows).as(table).hasSizeGreaterThan(MAY_BE_EMPTY.contains(table) ? -1 : 0));
         former.close();
         Transfer paid =
                 next.pay(payer, RECIPIENT, 7, "behind the backup").join().transfer();

@@ -3,6 +3,7 @@ package dev.rensa.wallet.store;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.rensa.service.database.AppliedMigrations;
 import dev.rensa.wallet.fixture.FakeNetwork;
 import io.quarkus.test.common.QuarkusTestResource;
 import io.quarkus.test.junit.QuarkusTest;
@@ -43,10 +44,8 @@ class CurrentSchemaTest {
     }
 
     @Test
-    void shouldRecogniseACurrentDatabaseAlsoWithAMark() {
-        assertThat(WalletDatabase.isCurrent(flyway)).isTrue();
-        assertThat(database.writeAndGet(SharingSwitch::shutOutOlderVersions)).isTrue();
-        assertThat(WalletDatabase.isCurrent(flyway)).isTrue();
+    void shouldRecogniseACurrentDatabase() {
+        assertThat(AppliedMigrations.areCurrent(flyway)).isTrue();
     }
 
     @ParameterizedTest

@@ -21,7 +21,7 @@ class EarlierBackupTest {
     private static final Set<String> ADDED = Set.of("chain", "former_key", "operations", "asset_total");
 
     /** A backup from before assets ends before this table. */
-    private static final String FIRST_ADDED_TABLE = "transfer_operation";
+    private static final String FIRST_ADDED_TABLE = "asset_validity";
 
     @TempDir
     Path directory;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rensa.service.database.Sql;
 import dev.rensa.wallet.backup.LostPeriod;
 import dev.rensa.wallet.fixture.TestDatabase;
-import dev.rensa.wallet.store.packed.Segments;
+import dev.rensa.wallet.store.conversion.OldTables;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -28,7 +28,8 @@ class JdbcArchiveTest {
                 row -> row.getString(1));
 
         List<String> known = new ArrayList<>(JdbcArchive.TABLES);
-        known.addAll(Segments.TABLES);
+        known.addAll(JdbcArchive.PAYMENTS);
+        OldTables.RENAMED.forEach(table -> known.add("old_" + table));
         known.addAll(JdbcArchive.LEFT_OUT);
         assertThat(known)
                 .as("a table that is new stands in JdbcArchive.TABLES, or in LEFT_OUT if a backup does not carry it")

@@ -20,11 +20,11 @@ class PostgresTransferBatchTest extends TransferBatchTest {
     }
 
     @Test
-    void shouldCheckForeignKeysByThePrimaryKeyAlthoughTheTableWasEmptyAtItsLastAnalysis() {
-        database.write(sql -> sql.execute("TRUNCATE transfer CASCADE"));
-        database.write(sql -> sql.execute("ANALYZE transfer"));
+    void shouldCheckForeignKeysByThePrimaryKeyAlthoughTheTableWasSmallAtItsLastAnalysis() {
+        database.write(sql -> sql.execute("TRUNCATE sent CASCADE"));
+        database.write(sql -> sql.execute("ANALYZE wallet"));
         List<Transition> steps = steps(number -> transfer(number, 0, TransferState.SIGNED, null));
-        String count = "SELECT pg_stat_get_xact_numscans('transfer_pkey'::regclass)";
+        String count = "SELECT pg_stat_get_xact_numscans('wallet_pkey'::regclass)";
 
         long scans = database.inTransaction(() -> {
             long before = database.number(count);
@@ -32,6 +32,6 @@ class PostgresTransferBatchTest extends TransferBatchTest {
             return database.number(count) - before;
         });
 
-        assertThat(scans).as("one for each new event").isGreaterThanOrEqualTo(10);
+        assertThat(scans).as("one for each new transfer").isGreaterThanOrEqualTo(10);
     }
 }

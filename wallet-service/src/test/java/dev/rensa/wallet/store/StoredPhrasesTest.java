@@ -6,11 +6,13 @@ import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.TransactionId;
 import dev.rensa.wallet.fixture.FakeChain;
 import dev.rensa.wallet.fixture.FakeNode;
+import dev.rensa.wallet.fixture.StoredRows;
 import dev.rensa.wallet.fixture.WalletBench;
 import dev.rensa.wallet.key.Account;
 import dev.rensa.wallet.shop.sale.LimitKind;
 import dev.rensa.wallet.transfer.LostTransfer;
 import dev.rensa.wallet.transfer.Transfer;
+import dev.rensa.wallet.transfer.TransferEvent;
 import dev.rensa.wallet.transfer.TransferState;
 import dev.rensa.wallet.transfer.step.StepKind;
 import java.nio.file.Path;
@@ -26,7 +28,6 @@ class StoredPhrasesTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         recognised as ab, which the database did not know                | true
-        restored from a backup: its state is being checked on the chain  | true
         found ended by ab, which the database did not know               | false
         """)
     void shouldTellLostTransfersByTheirStoredSteps(String cause, boolean isLost, @TempDir Path directory) {
@@ -36,11 +37,19 @@ class StoredPhrasesTest {
             Transfer transfer = wallet.pay(payer, payer.key(), 5, "k").join().transfer();
             wallet.lookUntil(() -> wallet.isIn(transfer, TransferState.SUBMITTED));
 
-            wallet.database().write(sql -> {
-                sql.update("UPDATE transfer_event SET cause = ? WHERE version = 1", cause);
-                sql.update("UPDATE transfer_event SET cause = 'mined at height 4711 in block cd' WHERE version = 2");
-                sql.update("INSERT INTO divergence VALUES (999, '', 0, 'chain.behind', 0, '', '')");
-            });
+            StoredRows.replace(
+                    wallet.database(),
+                    wallet.current(transfer),
+                    List.of(
+                            new TransferEvent(transfer.id(), 1, 1, TransferState.SIGNED, "wallet", cause),
+                            new TransferEvent(
+                                    transfer.id(),
+                                    2,
+                                    1,
+                                    TransferState.MINED,
+                                    "wallet",
+                                    "mined at height 4711 in block cd")));
+            wallet.database().update("INSERT INTO divergence VALUES (999, '', 0, 'chain.behind', 0, '', '')");
 
             assertThat(wallet.store().lost(chain.network()))
                     .extracting(LostTransfer::height)

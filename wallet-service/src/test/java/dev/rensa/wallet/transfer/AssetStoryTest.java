@@ -298,9 +298,6 @@ class AssetStoryTest {
         assertThat(wallet.events()).isEmpty();
         assertThat(wallet.events(NoticeType.RECEIVED_FINAL, NoticeType.TRANSFER_FINAL))
                 .isEmpty();
-        assertThat(wallet.database().query("SELECT recipient FROM transfer", row -> row.getString(1)))
-                .as("a version without assets must fail to read the row")
-                .allSatisfy(recipient -> assertThatThrownBy(() -> PublicKey.fromHex(recipient)));
     }
 
     @Test
@@ -343,7 +340,7 @@ class AssetStoryTest {
     }
 
     private List<Long> assetRows() {
-        return Stream.of("transfer_operation", "received_operation", "asset_validity")
+        return Stream.of("sent", "received", "asset_validity")
                 .map(table -> wallet.database().number("SELECT COUNT(*) FROM " + table))
                 .toList();
     }

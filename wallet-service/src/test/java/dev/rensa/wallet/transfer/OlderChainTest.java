@@ -141,12 +141,12 @@ class OlderChainTest {
     /** The released version gave the nonce of a lost transfer to the next one. */
     @Test
     void shouldEndALostTransferWhoseNonceAnotherOneHas() {
-        database.execute("UPDATE transfer SET chain = -1 WHERE amount = 10");
+        database.execute("UPDATE sent SET chain = -1 WHERE amount = 10");
         restart();
         // An earlier release signs before it has compared its blocks.
         bench.engine().phase().update(bench.engine().phase().state(), Set.of(), Set.of());
         Transfer rival = pay(100);
-        database.execute("UPDATE transfer SET chain = 0");
+        database.execute("UPDATE sent SET chain = 0");
 
         bench.runUntil(() -> bench.isIn(rival, TransferState.FINAL));
 

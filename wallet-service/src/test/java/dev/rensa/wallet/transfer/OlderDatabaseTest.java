@@ -11,6 +11,7 @@ import dev.rensa.protocol.money.Amount;
 import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.wallet.fixture.FakeChain;
 import dev.rensa.wallet.fixture.FakeNode;
+import dev.rensa.wallet.fixture.StoredRows;
 import dev.rensa.wallet.fixture.TestDatabase;
 import dev.rensa.wallet.fixture.WalletBench;
 import dev.rensa.wallet.key.Account;
@@ -166,10 +167,11 @@ class OlderDatabaseTest {
                 .transfer();
         bench.lookUntil(() -> bench.isIn(cancelled, TransferState.SUBMITTED));
         chain.loseMempool();
-        database.execute("UPDATE transfer SET state = 'reserved', transaction_id = NULL, raw = NULL");
+        StoredRows.replace(
+                bench.database(), bench.current(cancelled).released(1).reserved(0, 1));
         TestDatabase snapshot = snapshot();
         putBack(database);
-        database.execute("UPDATE transfer SET state = 'failed'");
+        database.execute("UPDATE sent SET state = 'failed'");
         bench.pay(payer, FIVE, "forgotten").join();
         bench.lookUntil(() -> chain.mempoolSize() == 1);
 
@@ -245,8 +247,14 @@ class OlderDatabaseTest {
     @Test
     void shouldRecogniseATransferOfTheReleasedVersionByItsNonce() {
         Transfer transfer = bench.pay(payer, FIVE, "k").join().transfer();
-        bench.lookUntil(() -> chain.mempoolSize() == 1);
-        database.execute("UPDATE transfer SET mark = NULL");
+        bench.lookUntil(() -> bench.isIn(transfer, TransferState.SUBMITTED));
+        Transfer stored = bench.current(transfer);
+        Transfer.Request request = stored.request();
+        Transfer.Request unmarked = new Transfer.Request(
+                request.kind(), request.order(), "k", request.hash(), null, request.createdAtMillis());
+        StoredRows.replace(
+                bench.database(),
+                new Transfer(stored.id(), stored.payer(), unmarked, stored.status(), stored.signing(), null));
         putBack(snapshot());
         try (PrivateKey key = bench.wallets().signingKey(payer.wallet(), 0, payer.key())) {
             chain.submit(List.of(FIVE.withFee(Amount.ofMon(1))
@@ -281,24 +289,13 @@ class OlderDatabaseTest {
     void shouldTakeTheNextNonceFromTheChainIfAFinalTransferIsOfNoKnownChain() {
         Transfer former = bench.pay(payer, FIVE, "former").join().transfer();
         bench.runUntil(() -> bench.isIn(former, TransferState.FINAL));
-        database.execute("UPDATE transfer SET nonce = 500");
+        database.execute("UPDATE sent SET nonce = 500");
 
         putBack(snapshot());
         Transfer next = bench.pay(payer, FIVE, "next").join().transfer();
         bench.lookUntil(() -> bench.current(next).nonce() != null);
 
         assertThat(bench.current(next).nonce()).isEqualTo(1);
-    }
-
-    @Test
-    void shouldKeepTheWebhookIdsOfEventsThatTheReleasedVersionWrote() {
-        Transfer transfer = bench.pay(payer, FIVE, "k").join().transfer();
-        // In a rolling upgrade the released version writes between the events of this one.
-        database.execute("UPDATE transfer_event SET untimed = NULL WHERE version = 1");
-        long at = bench.store().history(transfer.id()).get(1).atMillis();
-
-        assertThat(names().getFirst()).endsWith("-requested-0");
-        assertThat(names().get(1)).isEqualTo(transfer.id() + "-1-" + at);
     }
 
     /** Transactions that were signed with these marks must stay recognisable. */

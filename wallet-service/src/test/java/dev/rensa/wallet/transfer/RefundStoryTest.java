@@ -23,7 +23,6 @@ import dev.rensa.wallet.fixture.AssetClient;
 import dev.rensa.wallet.fixture.FakeChain;
 import dev.rensa.wallet.fixture.FakeNode;
 import dev.rensa.wallet.fixture.OutsideIssuer;
-import dev.rensa.wallet.fixture.Packing;
 import dev.rensa.wallet.fixture.TestClock;
 import dev.rensa.wallet.fixture.TestDatabase;
 import dev.rensa.wallet.fixture.WalletBench;
@@ -81,8 +80,6 @@ class RefundStoryTest {
         assertThatThrownBy(() -> request("open", refund(51)))
                 .hasMessageEndingWith("50 POINT of the sale's 100 POINT are left to refund");
         paid(second);
-        Packing.finish(wallet.database());
-        assertThat(wallet.database().number("SELECT COUNT(*) FROM transfer")).isZero();
         assertThat(lots(wallet.current(second))).isEqualTo(lots(second));
         assertThatThrownBy(() -> request("twice", refund(25), refund(26)))
                 .hasMessageContainingAll("operation 1", "25 POINT of the sale's");

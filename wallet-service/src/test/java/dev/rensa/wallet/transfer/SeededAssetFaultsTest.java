@@ -22,6 +22,7 @@ import dev.rensa.wallet.fixture.TestDatabase;
 import dev.rensa.wallet.fixture.WalletBench;
 import dev.rensa.wallet.key.Account;
 import dev.rensa.wallet.problem.WalletProblem;
+import dev.rensa.wallet.store.record.TransferRows;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -114,7 +115,7 @@ class SeededAssetFaultsTest {
         assertThat(asked).as("with -Dseed=%d", seed).containsAllEntriesOf(paid);
         assertThat(sums(wallet
                         .database()
-                        .query("SELECT id FROM transfer WHERE state = 'final'", row -> new TransferId(row.getString(1)))
+                        .query("SELECT id FROM sent WHERE state = 'final'", row -> TransferRows.id(row.getBytes(1)))
                         .stream()
                         .flatMap(id -> wallet.store().find(id).orElseThrow().paidOperations().stream())))
                 .as("with -Dseed=%d", seed)

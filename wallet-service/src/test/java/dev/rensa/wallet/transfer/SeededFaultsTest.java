@@ -199,6 +199,5 @@ class SeededFaultsTest {
                         throw e.getCause();
                     }
                 }));
-        wallet.packAtOnce();
     }
 }

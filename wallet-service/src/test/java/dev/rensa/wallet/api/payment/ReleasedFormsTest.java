@@ -32,6 +32,7 @@ import dev.rensa.wallet.store.JdbcApprovalStore;
 import dev.rensa.wallet.store.JdbcChainStore;
 import dev.rensa.wallet.store.JdbcPayoutStore;
 import dev.rensa.wallet.store.JdbcValidityStore;
+import dev.rensa.wallet.store.record.AssetColumns;
 import dev.rensa.wallet.transfer.Order;
 import dev.rensa.wallet.transfer.Payout;
 import dev.rensa.wallet.transfer.Transfer;
@@ -45,7 +46,10 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -58,18 +62,6 @@ import org.junit.jupiter.api.io.TempDir;
  */
 class ReleasedFormsTest {
 
-    private static final List<String> COLUMNS = List.of(
-            "kind",
-            "recipient",
-            "amount",
-            "fee",
-            "valid_until",
-            "memo",
-            "operations",
-            "expires_at",
-            "request_hash",
-            "mark",
-            "raw");
     /** The fields that later releases have added to an operation. */
     private static final List<String> LATER_FIELDS = List.of("shownAs", "shownMemo", "earnedAt", "secondary");
 
@@ -283,17 +275,34 @@ class ReleasedFormsTest {
         TransferPresenter presenter =
                 new TransferPresenter(new Presenter(bench.nodes(), "rns", chain::height, () -> 0));
         for (Transfer transfer : transfers) {
-            for (String column : COLUMNS) {
-                forms.addAll(bench.database()
-                        .query(
-                                "SELECT " + column + " FROM transfer WHERE id = ?",
-                                row -> name + " " + column + ": [" + row.getString(1) + "]",
-                                transfer.id().value()));
-            }
+            storedValues(bench.current(transfer))
+                    .forEach((column, value) -> forms.add(name + " " + column + ": [" + value + "]"));
             ObjectNode view = json.valueToTree(presenter.transfer(bench.current(transfer), null));
             view.path("operations").forEach(operation -> ((ObjectNode) operation).remove(LATER_FIELDS));
             forms.add(name + " view: " + json.writeValueAsString(view.remove(List.of("id", "network", "block"))));
         }
+    }
+
+    /** The samples name the values by the columns that releases up to 0.6 had. */
+    private static Map<String, Object> storedValues(Transfer stored) {
+        Order order = stored.order();
+        Order.Coins coins = order instanceof Order.Coins it ? it : null;
+        Map<String, Object> values = new LinkedHashMap<>();
+        values.put("kind", stored.request().kind());
+        values.put("recipient", coins == null ? "assets" : coins.recipient().toHex());
+        values.put("amount", coins == null ? 0 : coins.amount().mon());
+        values.put("fee", order.fee().mon());
+        values.put("valid_until", coins == null ? 0 : coins.validUntil());
+        values.put("memo", order.memo());
+        values.put(
+                "operations", order instanceof Order.Assets assets ? AssetColumns.encode(assets.operations()) : null);
+        values.put(
+                "expires_at",
+                coins == null || coins.expiresAtMillis() == Order.Coins.NO_EXPIRY ? null : coins.expiresAtMillis());
+        values.put("request_hash", stored.request().hash());
+        values.put("mark", stored.request().mark().toHex());
+        values.put("raw", HexFormat.of().formatHex(stored.transaction().toBytes()));
+        return values;
     }
 
     private void assertFormsAre(String file) throws IOException {

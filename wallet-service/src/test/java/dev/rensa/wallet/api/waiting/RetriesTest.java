@@ -9,7 +9,6 @@ import dev.rensa.wallet.transfer.RequestLoad;
 import dev.rensa.wallet.transfer.TransferRefusedException;
 import io.quarkus.runtime.ShutdownDelayInitiatedEvent;
 import io.quarkus.vertx.http.runtime.CurrentVertxRequest;
-import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -20,7 +19,7 @@ import org.junit.jupiter.api.Test;
 
 class RetriesTest {
 
-    private final RequestLoad load = new RequestLoad(Clock.systemUTC());
+    private final RequestLoad load = new RequestLoad();
     private final RequestAdmission admission = new RequestAdmission(load);
     private final Retries retries = new Retries(new WaitDeadlines(new CurrentVertxRequest()), admission);
     private final AtomicInteger attempts = new AtomicInteger();

@@ -14,7 +14,6 @@ import dev.rensa.wallet.books.BookStore;
 import dev.rensa.wallet.books.Bookkeeper;
 import dev.rensa.wallet.fixture.FakeChain;
 import dev.rensa.wallet.fixture.FakeNode;
-import dev.rensa.wallet.fixture.Packing;
 import dev.rensa.wallet.fixture.ShopBench;
 import dev.rensa.wallet.fixture.TestClock;
 import dev.rensa.wallet.fixture.TestDatabase;
@@ -48,7 +47,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Guards the speed of a sale by counting its work, from the charge until it is booked and packed. The sales of one block
+ * Guards the speed of a sale by counting its work, from the charge until it is booked. The sales of one block
  * arrive one after the other, and the wallet's clock stands still, so the counts do not depend on the machine.
  */
 @Tag("slow")
@@ -243,6 +242,5 @@ class SaleCostTest {
         shop.pass(Duration.ofSeconds(5));
         books.round();
         shop.runJobs();
-        Packing.finish(shop.wallet.database());
     }
 }

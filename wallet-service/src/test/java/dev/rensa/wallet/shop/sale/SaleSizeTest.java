@@ -8,7 +8,6 @@ import dev.rensa.protocol.transaction.AssetOperation.Issue;
 import dev.rensa.service.progress.Progress;
 import dev.rensa.wallet.books.BookStore;
 import dev.rensa.wallet.books.Bookkeeper;
-import dev.rensa.wallet.fixture.Packing;
 import dev.rensa.wallet.fixture.TestDatabase;
 import dev.rensa.wallet.key.Account;
 import dev.rensa.wallet.shop.card.CardCode;
@@ -109,7 +108,7 @@ class SaleSizeTest {
                 .allMatch(sale -> sale.spending().isFinal() && sale.earning().isFinal()));
     }
 
-    /** The size after books, totals and packing have caught up. */
+    /** The size after books and totals have caught up. */
     private long settledBytes(Cafe cafe) throws SQLException {
         WalletDatabase database = cafe.shop.wallet.database();
         Bookkeeper bookkeeper = new Bookkeeper(cafe.shop.wallet.nodes(), new BookStore(database), Progress.monotonic());
@@ -118,7 +117,6 @@ class SaleSizeTest {
             bookkeeper.round();
             return database.number("SELECT MAX(height) FROM book_block") == cafe.chain.height();
         });
-        Packing.finish(database);
         return compactedBytes(cafe);
     }
 

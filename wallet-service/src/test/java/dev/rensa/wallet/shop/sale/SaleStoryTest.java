@@ -79,7 +79,6 @@ class SaleStoryTest {
                 .replaceAll(cafe.hanako.wallet(), "local")
                 .secret()
                 .code();
-        cafe.shop.wallet.packAtOnce();
         cafe.shop.wallet.round();
 
         Sales.Charged again = cafe.charge("1", 120, 5);
@@ -226,7 +225,6 @@ class SaleStoryTest {
     @Test
     void shouldUndoASaleWhoseBlockAllNodesHaveDeleted() {
         cafe.sell("1", 20, 5);
-        cafe.shop.wallet.packAtOnce();
         cafe.shop.wallet.round();
         cafe.shop.node.setLacksHeaders(true);
         cafe.shop.node.joinFromSnapshot();

@@ -2,7 +2,6 @@ package dev.rensa.wallet.shop.sale;
 
 import static dev.rensa.wallet.shop.sale.Cafe.assertRefused;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rensa.protocol.asset.Day;
 import dev.rensa.protocol.crypto.PublicKey;
@@ -11,7 +10,6 @@ import dev.rensa.protocol.transaction.AssetOperation.Issue;
 import dev.rensa.protocol.transaction.AssetOperation.Revoke;
 import dev.rensa.protocol.transaction.AssetOperation.SetStanding;
 import dev.rensa.protocol.transaction.OperationKind;
-import dev.rensa.service.database.Schema;
 import dev.rensa.wallet.asset.Validity;
 import dev.rensa.wallet.fixture.AssetClient;
 import dev.rensa.wallet.fixture.FakeChain;
@@ -23,8 +21,6 @@ import dev.rensa.wallet.shop.card.CardCode;
 import dev.rensa.wallet.shop.store.JdbcEarningStore;
 import dev.rensa.wallet.store.JdbcPolicyStore;
 import dev.rensa.wallet.store.JdbcValidityStore;
-import dev.rensa.wallet.store.SharingSwitch;
-import dev.rensa.wallet.store.WalletDatabase;
 import dev.rensa.wallet.transfer.Companion;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferId;
@@ -37,8 +33,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.flywaydb.core.Flyway;
-import org.flywaydb.core.api.exception.FlywayValidateException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -227,44 +221,15 @@ class SharedEarningsTest {
     }
 
     @Test
-    void shouldShareOnlyWhenAskedAndWithoutOlderVersions() throws IOException {
-        SharingSwitch.set(cafe.database.source(), false);
+    void shouldShareOnlyWhenAsked() {
+        JdbcEarningStore store = new JdbcEarningStore(cafe.shop.wallet.database());
+        store.setSharing(false);
         pay(0, 1);
         assertThat(transfersOf(0, 1)).hasSize(2);
 
-        SharingSwitch.set(cafe.database.source(), true);
-        joinAsOlderVersion();
+        store.setSharing(true);
         pay(2, 3);
-        assertThat(transfersOf(2, 3)).hasSize(2);
-
-        cafe.database.execute("DELETE FROM replica WHERE id = 'old'");
-        pay(4, 5);
-        assertThat(transfersOf(4, 5)).hasSize(1);
-        assertShutOut();
-
-        restore(cafe.shop.wallet.backup(PASSPHRASE));
-        assertThatThrownBy(this::joinAsOlderVersion).hasStackTraceContaining("constraint");
-    }
-
-    private void assertShutOut() {
-        assertThatThrownBy(this::joinAsOlderVersion).hasStackTraceContaining("constraint");
-        Flyway older = Flyway.configure()
-                .dataSource(cafe.database.source())
-                .ignoreMigrationPatterns("*:future", "repeatable:missing")
-                .load();
-        assertThatThrownBy(() -> Schema.migrate(older, "44", "refused"))
-                .hasCauseInstanceOf(FlywayValidateException.class);
-        WalletDatabase.migrate(older, "");
-    }
-
-    private void joinAsOlderVersion() {
-        cafe.shop
-                .wallet
-                .database()
-                .update(
-                        "INSERT INTO replica (format, id, lease_millis, expires_at) VALUES (2, 'old', ?, ?)",
-                        Long.MAX_VALUE / 4,
-                        Long.MAX_VALUE / 4);
+        assertThat(transfersOf(2, 3)).hasSize(1);
     }
 
     private void restore(byte[] backup) throws IOException {

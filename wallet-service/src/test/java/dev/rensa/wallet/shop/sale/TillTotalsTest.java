@@ -3,7 +3,6 @@ package dev.rensa.wallet.shop.sale;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rensa.protocol.asset.Day;
-import dev.rensa.wallet.fixture.Packing;
 import dev.rensa.wallet.fixture.TestDatabase;
 import dev.rensa.wallet.shop.sale.totals.SaleCount;
 import dev.rensa.wallet.shop.sale.totals.TillDay;
@@ -104,7 +103,6 @@ class TillTotalsTest {
         moveClockTo(lost, Duration.ofDays(1).minusSeconds(60));
         cafe.sell("1", 100, 0);
         awaitHourlySums();
-        Packing.finish(cafe.shop.wallet.database());
 
         cafe.chain.goBackTo(height);
         cafe.shop.wallet.lookUntil(() -> cafe.sale("1").isPending());
@@ -117,11 +115,10 @@ class TillTotalsTest {
     }
 
     @Test
-    void shouldCountPackedSalesOfAnEarlierReleaseOnceForTwoReplicas() {
+    void shouldCountSalesOfAnEarlierReleaseOnceForTwoReplicas() {
         moveClockTo(cafe.today(), Duration.ofHours(9));
         cafe.sell("1", 100, 0);
         awaitHourlySums();
-        Packing.finish(cafe.shop.wallet.database());
         cafe.database.execute("DELETE FROM till_hour");
         cafe.database.execute("UPDATE sale SET changes = 1, counted_changes = 0, counted = NULL, counted_hour = NULL");
         cafe.putBack(cafe.database);

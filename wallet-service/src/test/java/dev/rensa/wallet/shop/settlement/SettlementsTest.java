@@ -15,7 +15,6 @@ import dev.rensa.wallet.books.BookStore;
 import dev.rensa.wallet.fixture.FakeChain;
 import dev.rensa.wallet.fixture.FakeNode;
 import dev.rensa.wallet.fixture.OutsideIssuer;
-import dev.rensa.wallet.fixture.Packing;
 import dev.rensa.wallet.fixture.TestDatabase;
 import dev.rensa.wallet.fixture.WalletBench;
 import dev.rensa.wallet.key.Account;
@@ -64,7 +63,7 @@ class SettlementsTest {
     }
 
     @Test
-    void shouldMarkDoubtfulRefundsAcrossMonthsAndPacking() {
+    void shouldMarkDoubtfulRefundsAcrossMonths() {
         watchTheShop();
         TransactionId elsewhere = sell(OTHER, 1_000);
         TransactionId old = sell(SHOP, 300);
@@ -80,20 +79,15 @@ class SettlementsTest {
         readAll();
 
         Settlement today = today(-109, 159);
-        List<String> rows = rows(today);
-        Packing.finish(bench.database());
 
-        assertThat(rows)
+        assertThat(rows(today))
                 .containsExactly(
                         "-7 [unknown-sale]",
                         "-31 [above-sale]",
                         "-20 [other-account]",
                         "-1 [above-sale]",
                         "-100 []",
-                        "50 []")
-                .isEqualTo(rows(today(-109, 159)));
-        assertThat(bench.database().number("SELECT COUNT(*) FROM packed_received"))
-                .isPositive();
+                        "50 []");
         assertThat(today.differsFromNode()).isFalse();
         assertThat(today(50, 0).differsFromNode()).isTrue();
         assertThat(today(50, 0).sums()).isEqualTo(new Settlement.Sums(6, 50, 159));

@@ -1,11 +1,35 @@
 package dev.rensa.wallet.store.search;
 
+import dev.rensa.protocol.asset.AssetDefinition;
 import dev.rensa.protocol.asset.Day;
+import dev.rensa.protocol.crypto.BlockHash;
+import dev.rensa.protocol.crypto.Hash;
 import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.protocol.crypto.TransactionId;
+import dev.rensa.protocol.money.Amount;
+import dev.rensa.protocol.transaction.AssetOperation;
+import dev.rensa.protocol.transaction.AssetOperation.Issue;
 import dev.rensa.service.database.Sql;
+import dev.rensa.wallet.asset.OperationList;
+import dev.rensa.wallet.asset.ReceivedAssets;
 import dev.rensa.wallet.books.Posting;
+import dev.rensa.wallet.fixture.OutsideIssuer;
+import dev.rensa.wallet.key.WalletId;
+import dev.rensa.wallet.received.ReceivedPayment;
+import dev.rensa.wallet.received.ReceivedState;
+import dev.rensa.wallet.store.record.ReceivedRows;
+import dev.rensa.wallet.store.record.StoredTransfer;
+import dev.rensa.wallet.store.record.TransferRows;
+import dev.rensa.wallet.transfer.FollowedBlock;
+import dev.rensa.wallet.transfer.Order;
+import dev.rensa.wallet.transfer.Transfer;
+import dev.rensa.wallet.transfer.TransferId;
+import dev.rensa.wallet.transfer.TransferState;
 import java.sql.SQLException;
+import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 
@@ -18,8 +42,8 @@ final class SearchRows {
     /** Its block has the time of block 43. */
     static final int POSTDATED = 35;
 
-    private static final String NETWORK = "aa".repeat(32);
-    private static final String ASSET = "bb".repeat(32);
+    static final AssetDefinition POINT = OutsideIssuer.definition(key(1), "POINT");
+
     private static final List<Integer> PAYMENTS =
             IntStream.rangeClosed(1, SearchTest.ROWS).boxed().toList();
 
@@ -64,78 +88,75 @@ final class SearchRows {
                 "place, book, kind, amount, balance, memo",
                 PAYMENTS,
                 n -> Sql.values(Posting.firstPlace(n), n == 10 ? n : 0, 2, 1, n, ""));
-        writePayments(sql);
-        List<Integer> assets = PAYMENTS.stream().filter(SearchRows::isAsset).toList();
-        for (int position : List.of(0, 1)) {
-            IntFunction<List<Object>> operation =
-                    n -> List.of(position, ASSET, key(n).toHex(), position == 0 ? memo(n) : "line " + n);
-            String columns = "position, asset, counterparty, memo";
-            insert(
-                    sql,
-                    "transfer_operation",
-                    "transfer_id, " + columns,
-                    assets,
-                    n -> Sql.values(transferId(n), operation.apply(n)));
-            insert(
-                    sql,
-                    "received_operation",
-                    "network, payment_id, " + columns,
-                    assets,
-                    n -> Sql.values(NETWORK, key(n).toHex(), operation.apply(n)));
-        }
-        sql.update(
-                "UPDATE transfer SET former_key = idempotency_key, idempotency_key = NULL WHERE id = ?",
-                transferId(19));
+        TransferRows.insert(
+                sql,
+                PAYMENTS.stream()
+                        .map(n -> new StoredTransfer(transfer(n), List.of()))
+                        .toList(),
+                Set.of(new TransferId(transferId(19))));
+        ReceivedRows.insert(sql, PAYMENTS.stream().map(SearchRows::received).toList());
         sql.update(
                 "INSERT INTO payout (id, network, wallet_id, idempotency_key, request_hash, created_at, line_count, total)"
                         + " VALUES ('p', 'n', 'w0', 'k', 'h', 1, 6, 6)");
         insert(
                 sql,
-                "payout_line",
-                "payout_id, line, transfer_id",
+                "payout_transfer",
+                "payout_id, line, transfer_id, line_count",
                 List.of(3, 4, 5, 6, 7, 8),
-                n -> Sql.values("p", n, transferId(n)));
+                n -> Sql.values("p", n, HexFormat.of().parseHex(transferId(n)), 1));
     }
 
-    private static void writePayments(Sql sql) throws SQLException {
-        String both = "network, wallet_id, account_index, kind, amount, memo, version, updated_at, operations, ";
-        IntFunction<List<Object>> shared = n -> Sql.values(
-                NETWORK, n % 10 == 0 ? "w" + n : "w0", 0, "payment", 1, memo(n), 1, n, isAsset(n) ? "opaque" : null);
-        insert(
-                sql,
-                "transfer",
-                both + "id, sender, recipient, state, idempotency_key, fee, valid_until, request_hash, created_at",
-                PAYMENTS,
-                n -> Sql.values(
-                        shared.apply(n),
-                        transferId(n),
-                        key(0).toHex(),
-                        isAsset(n) ? "assets" : key(n).toHex(),
-                        state(n, "failed"),
-                        "key-" + n,
-                        0,
-                        0,
-                        "h",
-                        n));
-        insert(
-                sql,
-                "received_payment",
-                both + "id, sender, recipient, state, height, position, block, block_at",
-                PAYMENTS,
-                n -> Sql.values(
-                        shared.apply(n),
-                        key(n).toHex(),
-                        key(n).toHex(),
-                        key(0).toHex(),
-                        state(n, "orphaned"),
-                        n,
-                        0,
-                        NETWORK,
-                        switch (n) {
-                            case BACKDATED -> 15;
-                            case POSTDATED -> 43;
-                            default -> n;
-                        }));
+    private static Transfer transfer(int n) {
+        Order order = isAsset(n)
+                ? new Order.Assets(OperationList.of(Map.of(POINT.id(), POINT), operations(n), 0), Amount.ZERO, "")
+                : Order.of(key(n), Amount.ofMon(1)).withMemo(memo(n));
+        return new Transfer(
+                new TransferId(transferId(n)),
+                new Transfer.Payer(SearchTest.NETWORK, wallet(n), 0, key(0)),
+                new Transfer.Request(Transfer.PAYMENT, order, "key-" + n, "h", null, n),
+                new Transfer.Status(TransferState.ofCode(state(n, "failed")), 1, n, null, 0),
+                new Transfer.Signing((long) n, null, List.of()),
+                n % 500 == 1 ? null : new FollowedBlock(n, BlockHash.ZERO));
+    }
+
+    private static ReceivedPayment received(int n) {
+        long blockAtMillis = switch (n) {
+            case BACKDATED -> 15;
+            case POSTDATED -> 43;
+            default -> n;
+        };
+        ReceivedAssets assets = isAsset(n)
+                ? new ReceivedAssets(TransactionId.fromHex(key(n).toHex()), Map.of(POINT.id(), POINT), operations(n))
+                : null;
+        return new ReceivedPayment(
+                SearchTest.NETWORK,
+                Hash.of(key(n).toBytes()),
+                isAsset(n) ? ReceivedPayment.Kind.ASSETS : ReceivedPayment.Kind.PAYMENT,
+                wallet(n),
+                0,
+                key(0),
+                key(n),
+                Amount.ofMon(1),
+                memo(n),
+                n,
+                0,
+                BlockHash.ZERO,
+                blockAtMillis,
+                ReceivedState.ofCode(state(n, "orphaned")),
+                1,
+                0,
+                assets,
+                null);
+    }
+
+    private static List<AssetOperation> operations(int n) {
+        return List.of(
+                new Issue(POINT.id(), key(n), Day.NEVER, 1, memo(n)),
+                new Issue(POINT.id(), key(n), Day.NEVER, 1, "line " + n));
+    }
+
+    private static WalletId wallet(int n) {
+        return new WalletId(n % 10 == 0 ? "w" + n : "w0");
     }
 
     private static String memo(int n) {

@@ -23,9 +23,7 @@ import dev.rensa.wallet.received.ReceivedPayment;
 import dev.rensa.wallet.store.JdbcPaymentLists;
 import dev.rensa.wallet.store.JdbcWalletStore;
 import dev.rensa.wallet.store.WalletDatabase;
-import dev.rensa.wallet.store.packed.PackedPayment;
-import dev.rensa.wallet.store.packed.PaymentKind;
-import dev.rensa.wallet.store.packed.Segments;
+import dev.rensa.wallet.transfer.TransferId;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
@@ -33,7 +31,6 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.function.IntPredicate;
 import java.util.function.Supplier;
@@ -56,8 +53,8 @@ class SearchTest {
 
     static final int ROWS = 5_000;
 
-    private static final BlockHash NETWORK = BlockHash.fromHex("aa".repeat(32));
-    private static final AssetId POINT = AssetId.fromHex("bb".repeat(32));
+    static final BlockHash NETWORK = BlockHash.fromHex("aa".repeat(32));
+    private static final AssetId POINT = SearchRows.POINT.id();
     private static final List<String> ALL = List.of();
     private static final List<String> SHOP = List.of("w0");
     private static final int PAGE = 7;
@@ -69,9 +66,6 @@ class SearchTest {
     TestDatabase database(Path home) {
         return TestDatabase.sqlite(home);
     }
-
-    /** May change how the rows are stored. */
-    void prepare(WalletDatabase filled) {}
 
     /** Runs after the tables are filled. */
     void startCounting() throws SQLException {
@@ -93,7 +87,6 @@ class SearchTest {
     void fill(@TempDir Path directory) throws SQLException {
         TestDatabase home = database(directory);
         home.open().write(SearchRows::write);
-        prepare(home.open());
         connection = home.source().getConnection();
         Connection kept = (Connection) Proxy.newProxyInstance(
                 getClass().getClassLoader(), new Class<?>[] {Connection.class}, (_, method, arguments) -> {
@@ -146,8 +139,8 @@ class SearchTest {
             transfers(filter(wallets, AssetChoice.only(POINT), null, null, null), SearchRows::isAsset);
             transfers(between(wallets, 11, 20), n -> n >= 11 && n < 20);
             PaymentFilter any = filter(wallets, AssetChoice.COINS, null, null, null);
-            assertThat(transferPage(any, "key-17", true, "g")).containsExactly(SearchRows.transferId(17));
-            assertThat(transferPage(any, "key-19", true, "g"))
+            assertThat(transferPage(any, "key-17", true, null)).containsExactly(SearchRows.transferId(17));
+            assertThat(transferPage(any, "key-19", true, null))
                     .as("of a former chain")
                     .containsExactly(SearchRows.transferId(19));
             assertThat(transferPage(any, "k", true, SearchRows.transferId(5)))
@@ -219,7 +212,7 @@ class SearchTest {
     }
 
     private void transfers(PaymentFilter filter, IntPredicate expected) {
-        List<String> all = new ArrayList<>(transferPage(filter, null, true, "g"));
+        List<String> all = new ArrayList<>(transferPage(filter, null, true, null));
         if (all.size() == PAGE) {
             all.addAll(transferPage(filter, null, true, all.getLast()));
         }
@@ -229,26 +222,16 @@ class SearchTest {
     }
 
     private List<String> transferPage(PaymentFilter filter, String key, boolean withPayouts, String below) {
-        return cheaply(() -> database.snapshot(sql -> {
-            IndexReader reader = new IndexReader(sql, database.dialect());
-            return merged(
-                    new TransferSearch(reader, filter, key, withPayouts).ids(below, PAGE),
-                    new PackedSearch(reader, new Segments(sql, database.dialect()), filter, PaymentKind.TRANSFER)
-                            .transfers(key, below, null, PAGE));
-        }));
-    }
-
-    /** The ids of both kinds are in the order of their lists. */
-    private static List<String> merged(List<String> ids, List<PackedPayment> packed) {
-        return Stream.concat(ids.stream(), packed.stream().map(PackedPayment::id))
-                .sorted(Comparator.reverseOrder())
-                .limit(PAGE)
-                .toList();
+        TransferId before = below == null ? null : new TransferId(below);
+        return cheaply(() -> new JdbcPaymentLists(database)
+                .transfers(filter, key, withPayouts, before, PAGE).stream()
+                        .map(transfer -> transfer.id().value())
+                        .toList());
     }
 
     private void received(PaymentFilter filter, IntPredicate expected) {
         List<String> all = new ArrayList<>(receivedPage(filter, null));
-        if (all.size() == PAGE && !filter.assets().withAssets()) {
+        if (all.size() == PAGE) {
             all.addAll(receivedPage(
                     filter,
                     new JdbcPaymentLists(database)
@@ -257,20 +240,14 @@ class SearchTest {
         }
         assertThat(all)
                 .as("%s", filter)
-                .isEqualTo(newest(expected)
-                        .limit(filter.assets().withAssets() ? PAGE : 2 * PAGE)
-                        .map(n -> SearchRows.key(n).toHex())
-                        .toList());
+                .isEqualTo(newest(expected).map(n -> SearchRows.key(n).toHex()).toList());
     }
 
     private List<String> receivedPage(PaymentFilter filter, ReceivedPayment before) {
-        return cheaply(() -> database.snapshot(sql -> {
-            IndexReader reader = new IndexReader(sql, database.dialect());
-            return merged(
-                    new ReceivedSearch(reader, filter, null, before).ids(PAGE),
-                    new PackedSearch(reader, new Segments(sql, database.dialect()), filter, PaymentKind.RECEIVED)
-                            .received(null, before, null, PAGE));
-        }));
+        return cheaply(() -> new JdbcPaymentLists(database)
+                .received(filter, null, before, PAGE).stream()
+                        .map(payment -> payment.id().toHex())
+                        .toList());
     }
 
     private static Stream<Integer> newest(IntPredicate expected) {

@@ -32,7 +32,7 @@ class FailoverTest {
 
     /** The tables that these stories change, referenced ones first. */
     private static final List<String> TABLES =
-            List.of("replica", "lane", "transfer", "transfer_event", "event_counter", "followed_block");
+            List.of("replica", "lane", "network_number", "sent", "event_log", "event_counter", "followed_block");
 
     @TempDir
     Path directory;

@@ -39,7 +39,7 @@ class RejectedRowTest {
     @Test
     void shouldAcceptTheOthersOfABatchInWhichOneIsRejected() {
         Suspension suspension = new Suspension();
-        TestDatabase database = suspension.before(TestDatabase.postgresql());
+        TestDatabase database = suspension.before(rejectingUnfitMemos());
         try (WalletBench bench = new WalletBench(database, directory, chain, List.of(new FakeNode("a", chain)))) {
             Account faucet = bench.faucet();
             bench.pay(faucet, RECIPIENT, 1, "first").join();
@@ -47,7 +47,7 @@ class RejectedRowTest {
 
             suspension.suspend();
             for (int i = 0; i < 40; i++) {
-                String memo = i == 20 ? "\0" : "memo";
+                String memo = i == 20 ? "unfit" : "memo";
                 answers.add(
                         bench.pay(faucet, Order.of(RECIPIENT, Amount.ofMon(1)).withMemo(memo), "key-" + i));
             }
@@ -63,7 +63,7 @@ class RejectedRowTest {
 
     @Test
     void shouldNotRefuseWhatItPaysWhenTheOthersOfTheBatchFall() {
-        TestDatabase database = TestDatabase.postgresql();
+        TestDatabase database = rejectingUnfitMemos();
         try (WalletBench bench = new WalletBench(database, directory, chain, List.of(new FakeNode("a", chain)))) {
             Account payer = bench.wallets().create("till").wallet().accounts().getFirst();
             chain.fund(payer.key(), 100);
@@ -72,7 +72,7 @@ class RejectedRowTest {
             var _ = bench.engine().writer().submit(chain.network(), state -> free.join());
 
             CompletableFuture<Acceptance> unfit =
-                    bench.pay(payer, Order.of(RECIPIENT, Amount.ofMon(100)).withMemo("\0"), "unfit");
+                    bench.pay(payer, Order.of(RECIPIENT, Amount.ofMon(100)).withMemo("unfit"), "unfit");
             CompletableFuture<Acceptance> good =
                     bench.pay(payer, Order.of(RECIPIENT, Amount.ofMon(60)).withMemo("good"), "good");
             CompletableFuture<Acceptance> tooMuch =
@@ -91,12 +91,18 @@ class RejectedRowTest {
     void shouldNotQuoteARowInTheMessageThatProbesShow() {
         try (WalletBench bench =
                 new WalletBench(TestDatabase.postgresql(), directory, chain, List.of(new FakeNode("a", chain)))) {
-            bench.database().update("ALTER TABLE transfer ADD CONSTRAINT closed CHECK (fee < 0)");
+            bench.database().update("ALTER TABLE sent ADD CONSTRAINT closed CHECK (fee < 0)");
 
             assertThatThrownBy(bench.pay(bench.faucet(), RECIPIENT, 1, "order-4711")::join)
                     .cause()
                     .hasMessageContaining("closed")
                     .hasMessageNotContaining("order-4711");
         }
+    }
+
+    private static TestDatabase rejectingUnfitMemos() {
+        TestDatabase database = TestDatabase.postgresql();
+        database.execute("ALTER TABLE sent ADD CHECK (memo <> 'unfit')");
+        return database;
     }
 }

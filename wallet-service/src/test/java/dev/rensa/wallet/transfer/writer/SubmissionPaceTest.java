@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rensa.wallet.fixture.Crowd;
 import dev.rensa.wallet.transfer.RequestLoad;
-import java.time.Clock;
 import java.time.Duration;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -31,7 +30,7 @@ class SubmissionPaceTest {
         "16, 1, 500, 0"
     })
     void shouldGatherLongerOnlyWhileRequestsQueue(int requests, int transfers, long sinceMillis, long pauseMillis) {
-        RequestLoad load = new RequestLoad(Clock.systemUTC());
+        RequestLoad load = new RequestLoad();
         SubmissionPace pace = new SubmissionPace(load);
 
         Crowd.during(

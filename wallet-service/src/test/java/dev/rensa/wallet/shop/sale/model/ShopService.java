@@ -11,7 +11,6 @@ import dev.rensa.wallet.books.Bookkeeper;
 import dev.rensa.wallet.books.Books;
 import dev.rensa.wallet.fixture.AssetClient;
 import dev.rensa.wallet.fixture.FakeChain;
-import dev.rensa.wallet.fixture.Packing;
 import dev.rensa.wallet.fixture.ShopBench;
 import dev.rensa.wallet.fixture.TestClock;
 import dev.rensa.wallet.fixture.WalletBench;
@@ -33,7 +32,6 @@ import dev.rensa.wallet.shop.sale.TillRefunds;
 import dev.rensa.wallet.shop.sale.totals.TillDay;
 import dev.rensa.wallet.shop.store.ShopBacklog;
 import dev.rensa.wallet.store.JdbcPolicyStore;
-import dev.rensa.wallet.store.packed.HistoryPacker;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.tracking.Tracker;
 import java.nio.file.Path;
@@ -57,7 +55,6 @@ final class ShopService implements AutoCloseable {
     private final Bookkeeper bookkeeper;
     private final Books books;
     private final ShopBacklog backlog;
-    private final HistoryPacker packer;
     private final AssetOrders orders;
     private long bookedHalfHour;
     private boolean submits = true;
@@ -85,7 +82,6 @@ final class ShopService implements AutoCloseable {
                 new Tracker.Settings(1, Duration.ZERO, WalletBench.LEASE, Duration.ZERO, Runnable::run);
         books = new Books(store, bookkeeper, wallet.nodes(), wallet.engine().tracker(), settings);
         orders = BenchOrders.of(wallet, new SpendingRules(new JdbcPolicyStore(wallet.database()), clock));
-        packer = Packing.packer(wallet.database(), Duration.ofHours(1), clock);
     }
 
     /** Reads new blocks, runs the jobs and sends their transactions. Returns whether transfers are open. */
@@ -126,10 +122,6 @@ final class ShopService implements AutoCloseable {
 
     void keepBooks() {
         bookkeeper.round();
-        boolean hasMore = true;
-        while (hasMore) {
-            hasMore = packer.step();
-        }
     }
 
     long bookedBefore(Shopper shopper, AssetDefinition asset, long untilMillis) {

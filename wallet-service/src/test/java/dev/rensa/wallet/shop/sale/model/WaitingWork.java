@@ -16,7 +16,7 @@ final class WaitingWork {
     private static final Duration LONGEST_SILENCE = Duration.ofSeconds(45);
 
     private static final String UNFINISHED = """
-            SELECT 'transfer ' || id FROM transfer WHERE state IN ('requested', 'reserved', 'signed', 'submitted', 'mined')
+            SELECT 'transfer ' || hex(id) FROM sent WHERE state IN ('requested', 'reserved', 'signed', 'submitted', 'mined')
             UNION ALL SELECT 'sale ' || order_number FROM sale WHERE due_at IS NOT NULL
             UNION ALL SELECT 'sale ' || order_number FROM sale WHERE check_at IS NOT NULL
             UNION ALL SELECT 'card ' || account FROM card_due WHERE due_at IS NOT NULL""";
