@@ -11,19 +11,20 @@ import java.util.List;
 /** Indexes the payments after their conversion, because sorting once is faster than adding each row to an index. */
 public class V90__payment_indexes extends StatementMigration {
 
+    /** For a condition with IN, SQLite would build a temporary table at each write, which triples its cost. */
     private static final List<String> INDEXES = List.of(
             "CREATE UNIQUE INDEX sent_by_key ON sent (idempotency_key, wallet_id, network)"
                     + " WHERE idempotency_key IS NOT NULL",
             "CREATE UNIQUE INDEX sent_by_nonce ON sent (network, sender, nonce)"
-                    + " WHERE state IN ('reserved', 'signed', 'submitted', 'mined')",
-            "CREATE INDEX sent_open ON sent (network, id)"
-                    + " WHERE state IN ('requested', 'reserved', 'signed', 'submitted', 'mined')",
+                    + " WHERE (state = 'reserved' OR state = 'signed' OR state = 'submitted' OR state = 'mined')",
+            "CREATE INDEX sent_open ON sent (network, id) WHERE "
+                    + "(state = 'requested' OR state = 'reserved' OR state = 'signed' OR state = 'submitted' OR state = 'mined')",
             "CREATE INDEX sent_requested ON sent (network, id) WHERE state = 'requested'",
             "CREATE INDEX sent_final ON sent (network, height) WHERE state = 'final'",
             "CREATE INDEX sent_final_by_nonce ON sent (sender, network, nonce) WHERE state = 'final'",
-            "CREATE INDEX sent_unpaid ON sent (id) WHERE state IN ('failed', 'replaced', 'expired')",
+            "CREATE INDEX sent_unpaid ON sent (id) WHERE (state = 'failed' OR state = 'replaced' OR state = 'expired')",
             "CREATE INDEX sent_ended ON sent (network, transaction_id)"
-                    + " WHERE state IN ('failed', 'replaced', 'expired') AND transaction_id IS NOT NULL",
+                    + " WHERE (state = 'failed' OR state = 'replaced' OR state = 'expired') AND transaction_id IS NOT NULL",
             "CREATE INDEX sent_of_former_chain ON sent (network, block) WHERE chain < 0",
             "CREATE INDEX sent_by_former_key ON sent (former_key, id) WHERE former_key IS NOT NULL",
             "CREATE INDEX sent_by_wallet ON sent (wallet_id, network, id)",

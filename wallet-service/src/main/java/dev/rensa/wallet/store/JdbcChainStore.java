@@ -13,6 +13,7 @@ import dev.rensa.wallet.asset.SaleRefunds;
 import dev.rensa.wallet.store.listener.StoreListener;
 import dev.rensa.wallet.store.record.EventLog;
 import dev.rensa.wallet.store.record.NetworkNumbers;
+import dev.rensa.wallet.store.record.TransferRows;
 import dev.rensa.wallet.store.refund.RefundRows;
 import dev.rensa.wallet.transfer.BlockEffects;
 import dev.rensa.wallet.transfer.ChainStore;
@@ -110,8 +111,8 @@ public final class JdbcChainStore implements ChainStore {
     @Override
     public long nonceAfterOpen(BlockHash network, PublicKey sender) {
         return database.number(
-                "SELECT COALESCE(MAX(nonce) + 1, 0) FROM sent" + SentPayments.OF_NETWORK + " AND sender = ?"
-                        + " AND state IN ('reserved', 'signed', 'submitted', 'mined')",
+                "SELECT COALESCE(MAX(nonce) + 1, 0) FROM sent" + SentPayments.OF_NETWORK + " AND sender = ?" + " AND "
+                        + TransferRows.HOLDS_NONCE,
                 network,
                 sender);
     }

@@ -230,15 +230,16 @@ final class SentPayments {
     private List<Transfer> byNonces(BlockHash network, List<Transaction> transactions) {
         // One statement, so that a transfer is found also while it becomes final.
         String both = """
-            SELECT %1$s FROM %2$s AND sender = payer AND nonce = used
-                AND state IN ('reserved', 'signed', 'submitted', 'mined')
+            SELECT %1$s FROM %2$s AND sender = payer AND nonce = used AND %3$s
             UNION ALL SELECT %1$s FROM %2$s AND sender = payer AND nonce = used AND state = 'final'
             """;
         // Both forms force one lookup per nonce. A free choice of the join could read every final transfer.
         String query = database.dialect() == Dialect.POSTGRESQL
-                ? "SELECT found.* FROM wanted, LATERAL (" + both.formatted(TransferRows.SELECTED, "sent" + OF_NETWORK)
+                ? "SELECT found.* FROM wanted, LATERAL ("
+                        + both.formatted(TransferRows.SELECTED, "sent" + OF_NETWORK, TransferRows.HOLDS_NONCE)
                         + " OFFSET 0) found"
-                : both.formatted(TransferRows.SELECTED, "wanted CROSS JOIN sent" + OF_NETWORK);
+                : both.formatted(
+                        TransferRows.SELECTED, "wanted CROSS JOIN sent" + OF_NETWORK, TransferRows.HOLDS_NONCE);
         List<List<Object>> nonces = transactions.stream()
                 .map(each -> List.<Object>of(each.sender(), each.nonce()))
                 .distinct()

@@ -42,10 +42,15 @@ public final class TransferRows {
     public static final String SELECT = "SELECT " + SELECTED + " FROM sent";
 
     /** The condition of the index {@code sent_open}. */
-    public static final String OPEN = "state IN ('requested', 'reserved', 'signed', 'submitted', 'mined')";
+    public static final String OPEN =
+            "(state = 'requested' OR state = 'reserved' OR state = 'signed' OR state = 'submitted' OR state = 'mined')";
+
+    /** The condition of the index {@code sent_by_nonce}. */
+    public static final String HOLDS_NONCE =
+            "(state = 'reserved' OR state = 'signed' OR state = 'submitted' OR state = 'mined')";
 
     /** The condition of the index {@code sent_unpaid}. */
-    public static final String UNPAID = "state IN ('failed', 'replaced', 'expired')";
+    public static final String UNPAID = "(state = 'failed' OR state = 'replaced' OR state = 'expired')";
 
     private static final String INSERT = Sql.insert(
             "sent",

@@ -84,7 +84,7 @@ public final class TransferUpdates {
     private Set<TransferId> append(List<TransferChange> changes) throws SQLException {
         String statement = update(TransferRows.PROGRESS_COLUMNS) + ", history = " + dialect.appendBytes("history")
                 + " WHERE version = ? AND (block IS NULL OR block = ?)"
-                + " AND state NOT IN ('final', 'failed', 'replaced', 'expired') AND id";
+                + " AND state <> 'final' AND NOT " + TransferRows.UNPAID + " AND id";
         Map<Appendix, List<TransferId>> groups = changes.stream()
                 .collect(Collectors.groupingBy(
                         Appendix::of,
