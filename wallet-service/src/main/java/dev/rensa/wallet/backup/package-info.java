@@ -3,7 +3,7 @@
 /// **A backup contains rows, not a copy of the database file.** It can be made while the wallet runs, and moves
 /// between SQLite and PostgreSQL. A test names every table that is left out. Secrets are encrypted again for
 /// the vault that imports them. The import is one transaction, which commits after the last authenticated chunk
-/// of the file. Packed payments stay packed, so a restore needs no more space than the original had.
+/// of the file. The payments of an older release are converted in that transaction.
 ///
 /// **Transfers that were unsigned in the backup are held.** The original wallet may have paid them since, or
 /// may still run. They wait until the chain shows the payment or can no longer contain it, or until a person

@@ -125,7 +125,7 @@ final class IncomeWriter {
                 + " ORDER BY height, position, id LIMIT " + Sql.MAX_LIST;
         long height = fromHeight;
         while (true) {
-            List<LogEntry.Received> steps = sql.query(
+            List<LogEntry.Received> steps = sql.queryWithFreshPlan(
                     query,
                     row -> event(
                             Hash.of(row.getBytes("id")),

@@ -51,7 +51,6 @@ public final class JdbcLedgerStore implements LedgerStore {
 
     @Override
     public List<Transfer> missingAfterReturn(BlockHash network) {
-        // Payments of a former chain are never packed.
         return new JdbcChainStore(database).resets(network) == 0
                 ? List.of()
                 : new SentPayments(database).withFormer(FormerChain.MISSING_AFTER_RETURN, network, network);

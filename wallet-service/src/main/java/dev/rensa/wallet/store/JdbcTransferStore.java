@@ -189,9 +189,11 @@ public final class JdbcTransferStore implements TransferStore {
 
     @Override
     public Optional<Transfer> findEnded(BlockHash network, TransactionId transaction) {
-        String condition = ENDED + " AND (transaction_id = ? OR id IN" + FormerTransactions.HOLDER + ")";
-        return sent.withFormer(condition, network, transaction, transaction).stream()
-                .findFirst();
+        // With one OR, SQLite would read all unpaid transfers.
+        return sent.withFormer(ENDED + " AND transaction_id = ?", network, transaction).stream()
+                .findFirst()
+                .or(() -> findByFormer(network, transaction)
+                        .filter(each -> each.state().isUnpaid() && each.transaction() != null));
     }
 
     @Override

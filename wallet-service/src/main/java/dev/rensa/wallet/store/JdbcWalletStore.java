@@ -213,22 +213,22 @@ public final class JdbcWalletStore implements WalletStore {
     /** An account belongs to one wallet: to the one that can pay from it, and not to the one that watched it. */
     private static void takeOver(Sql sql, Account account) throws SQLException {
         String key = account.key().toHex();
-        Optional<String> watcher = sql.first(
-                "SELECT wallet_id FROM account WHERE public_key = ?"
+        Optional<Account> watcher = sql.first(
+                SELECT_ACCOUNT + " WHERE public_key = ?"
                         + " AND NOT EXISTS (SELECT 1 FROM wallet_secret WHERE wallet_id = account.wallet_id)",
-                row -> row.getString(1),
+                JdbcWalletStore::readAccount,
                 key);
         if (watcher.isEmpty()) {
             return;
         }
         sql.update("DELETE FROM account WHERE public_key = ?", key);
-        String id = watcher.get();
+        String id = watcher.get().wallet().value();
         sql.update(
-                "UPDATE received SET wallet_id = ?, account_index = ? WHERE wallet_id = ? AND recipient = ?",
+                "UPDATE received SET wallet_id = ?, account_index = ? WHERE wallet_id = ? AND account_index = ?",
                 account.wallet().value(),
                 account.index(),
                 id,
-                account.key());
+                watcher.get().index());
         String unlessItWatchesMore = " AND NOT EXISTS (SELECT 1 FROM account WHERE account.wallet_id = ?)";
         for (String table : List.of("policy_recipient", "policy_spend", "policy")) {
             sql.update("DELETE FROM " + table + " WHERE wallet_id = ?" + unlessItWatchesMore, id, id);

@@ -85,10 +85,15 @@ public final class SchemaEditor {
                     }
                     // This must follow the query: it releases the query's snapshot, for which an index build would
                     // wait.
-                    sql.execute(editor.forLimits("SET LOCAL %s = 0;") + KEEP_ALIVE);
+                    sql.execute(editor.longTransaction());
                     changes.with(editor);
                     return true;
                 }));
+    }
+
+    /** The statements that let a transaction run without time limits, for as long as its client's machine answers. */
+    public String longTransaction() {
+        return forLimits("SET LOCAL %s = 0;") + KEEP_ALIVE;
     }
 
     /** Runs a statement. An index that exists already is kept. */

@@ -6,6 +6,7 @@ import dev.rensa.wallet.shop.sale.LimitKind;
 import dev.rensa.wallet.shop.sale.Sale;
 import dev.rensa.wallet.shop.sale.SaleRefund;
 import dev.rensa.wallet.shop.sale.SaleStore;
+import dev.rensa.wallet.store.record.TransferRows;
 import dev.rensa.wallet.transfer.TransferId;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,8 +20,6 @@ final class FreedLimits {
 
     /** More than the clocks of replicas differ. */
     private static final long CLOCK_MARGIN_MILLIS = 3_600_000;
-
-    private static final String FAILED = " IN ('failed', 'replaced', 'expired')";
 
     private FreedLimits() {}
 
@@ -61,7 +60,7 @@ final class FreedLimits {
         return database.query(
                 "SELECT CAST(id AS TEXT) FROM sale WHERE day = ? AND (earn_code IS NOT NULL OR parts IS NOT NULL)"
                         + " UNION SELECT SUBSTR(COALESCE(idempotency_key, former_key, ''), 6, 32) FROM sent"
-                        + " WHERE id >= unhex(?) AND state" + FAILED,
+                        + " WHERE id >= unhex(?) AND " + TransferRows.UNPAID,
                 row -> row.getString(1),
                 tally.day().number(),
                 TransferId.lowestAt(firstMillis(database, tally) - CLOCK_MARGIN_MILLIS)

@@ -32,19 +32,21 @@ public final class Conversion {
     private static final String MARKS =
             " FROM flyway_schema_history WHERE script IN ('R__packed_history.sql', 'V0.1__shared_earnings.sql')";
 
+    /** The checks of foreign keys would otherwise keep plans from the time when the new tables were empty. */
+    private static final String USE_INDEXES = "SET LOCAL enable_seqscan = off; SET LOCAL jit = off;";
+
     private final DataSource source;
     private final Database database;
 
     /** Takes connections without a time limit. */
     public Conversion(DataSource source) {
         this.source = source;
-        // The checks of foreign keys would otherwise keep plans from the time when the new tables were empty.
-        this.database = new Database(
-                source,
-                "wallet",
-                Map.of(
-                        Dialect.POSTGRESQL,
-                        "SET LOCAL enable_seqscan = off; SET LOCAL jit = off; SET LOCAL statement_timeout = 0"));
+        this.database = with("SET LOCAL statement_timeout = 0");
+    }
+
+    /** The database, with settings for each transaction on PostgreSQL. */
+    private Database with(String settings) {
+        return new Database(source, "wallet", Map.of(Dialect.POSTGRESQL, settings));
     }
 
     /** Whether an older release has made the database, and its conversion has not ended. */
@@ -93,9 +95,9 @@ public final class Conversion {
     public void run() {
         try {
             if (database.isShared()) {
-                SchemaEditor.edit(source, _ -> convert());
+                SchemaEditor.edit(source, editor -> convert(with(USE_INDEXES + editor.longTransaction())));
             } else {
-                convert();
+                convert(database);
             }
         } catch (SQLException | DatabaseException e) {
             throw new IllegalStateException(
@@ -105,15 +107,15 @@ public final class Conversion {
         }
     }
 
-    private void convert() {
-        ConversionLog log = new ConversionLog(database.writeAndGet(OldTables::rows));
+    private void convert(Database patient) {
+        ConversionLog log = new ConversionLog(patient.writeAndGet(OldTables::rows));
         OldTables tables = new OldTables();
         int rows;
         do {
-            rows = database.writeAndGet(sql -> convertSome(sql, tables));
+            rows = patient.writeAndGet(sql -> convertSome(sql, tables));
             log.converted(rows);
         } while (rows > 0);
-        database.write(sql -> {
+        patient.write(sql -> {
             OldTables.finish(sql, database.dialect());
             sql.update("DELETE" + MARKS);
         });

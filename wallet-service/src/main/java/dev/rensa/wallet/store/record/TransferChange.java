@@ -3,6 +3,7 @@ package dev.rensa.wallet.store.record;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferEvent;
 import dev.rensa.wallet.transfer.TransferId;
+import dev.rensa.wallet.transfer.TransferState;
 import dev.rensa.wallet.transfer.Transition;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -31,12 +32,11 @@ public record TransferChange(Transfer after, List<TransferEvent> steps, boolean 
                     after.state(),
                     transition.actor(),
                     transition.cause()));
+            // Signing the same bytes again can still change the obstacles.
+            boolean keeps = transition.keepsTransaction() && after.state() != TransferState.SIGNED;
             changes.put(
                     after.id(),
-                    new TransferChange(
-                            after,
-                            steps,
-                            transition.keepsTransaction() && (earlier == null || earlier.keepsTransaction())));
+                    new TransferChange(after, steps, keeps && (earlier == null || earlier.keepsTransaction())));
         }
         return List.copyOf(changes.values());
     }

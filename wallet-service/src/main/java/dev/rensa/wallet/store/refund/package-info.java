@@ -1,4 +1,4 @@
-/// The refunds that blocks contain, by sale. They are rows of their own, because final transfers are packed.
+/// The refunds that blocks contain, by sale.
 @NullMarked
 package dev.rensa.wallet.store.refund;
 

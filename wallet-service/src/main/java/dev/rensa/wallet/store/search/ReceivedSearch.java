@@ -163,13 +163,17 @@ public final class ReceivedSearch {
         if (sender != null) {
             return List.of(payments("received_by_counterparty", IndexReader.indexed(SearchTerm.COUNTERPARTY, sender)));
         }
-        // Further terms are not in the order of the list. An asset that is frequent among them is found soon without
-        // them.
-        return asset != null
-                        && account == null
-                        && reader.hasFew("received_term", new Conditions().and("term = ?", SearchTerm.ASSET.of(asset)))
-                ? byTerm(SearchTerm.ASSET, asset)
-                : List.of();
+        return asset != null && isWorthItsIndex(asset) ? byTerm(SearchTerm.ASSET, asset) : List.of();
+    }
+
+    /** A frequent asset is found sooner among an owner's payments. Further terms are not in the order of the list. */
+    private boolean isWorthItsIndex(AssetId asset) throws SQLException {
+        boolean hasOwner = account != null || !filter.wallets().isEmpty();
+        return reader.hasFew("received_term", new Conditions().and("term = ?", SearchTerm.ASSET.of(asset)))
+                && (!hasOwner
+                        || reader.hasFew(
+                                reader.through(TABLE, "received_by_asset"),
+                                IndexReader.indexed(SearchTerm.ASSET, asset)));
     }
 
     private Source payments(String index, Conditions where) {
