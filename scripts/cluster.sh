@@ -83,6 +83,7 @@ upgrade_test() {
     test_named MixedReleasesIT "$@"
     test_named MixedReplicasIT "$@"
     test_named OlderNodeIT "$@"
+    test_named WalletStoryIT "$@"
 }
 
 # Takes a commit and a module, and builds it once.
