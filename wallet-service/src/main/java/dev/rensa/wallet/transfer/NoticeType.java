@@ -1,10 +1,8 @@
 package dev.rensa.wallet.transfer;
 
 import dev.rensa.wallet.received.ReceivedState;
-import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.Locale;
-import java.util.Optional;
 import java.util.Set;
 
 /** The type of an event: its subject and the new state. */
@@ -59,20 +57,6 @@ public enum NoticeType {
     /** The part of the code before the state, such as {@code asset-transfer}. */
     public String subject() {
         return code().substring(0, code().indexOf('.'));
-    }
-
-    /** The state that a transfer came to, if it is a step of one. */
-    public Optional<TransferState> transferState() {
-        return Arrays.stream(TransferState.values())
-                .filter(state -> of(state, isOfAssets()) == this)
-                .findFirst();
-    }
-
-    /** The state that a received payment came to, if it is a step of one. */
-    public Optional<ReceivedState> receivedState() {
-        return Arrays.stream(ReceivedState.values())
-                .filter(state -> of(state, isOfAssets()) == this)
-                .findFirst();
     }
 
     /** The name in API and database, such as {@code transfer.final}. */

@@ -4,8 +4,7 @@
 /// midnight can spend on one day and earn on the next.
 ///
 /// **A job adds sales to hourly sums after they have ended.** A request reads these sums and the few sales that still
-/// wait, so it is exact and writes nothing. Accepting a sale needs no further statement, and sales of a replica of
-/// release 0.4 count too.
+/// wait, so it is exact and writes nothing. Accepting a sale needs no further statement.
 ///
 /// **A sale remembers what it has added.** When it changes, or the ledger loses its block, the difference is added.
 @NullMarked
