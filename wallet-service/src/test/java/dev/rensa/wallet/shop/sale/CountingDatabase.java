@@ -1,6 +1,7 @@
 package dev.rensa.wallet.shop.sale;
 
 import dev.rensa.service.database.Sql;
+import dev.rensa.wallet.fixture.JdbcCalls;
 import dev.rensa.wallet.fixture.TestDatabase;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -14,6 +14,7 @@ import dev.rensa.wallet.books.BookStore;
 import dev.rensa.wallet.books.Bookkeeper;
 import dev.rensa.wallet.fixture.FakeChain;
 import dev.rensa.wallet.fixture.FakeNode;
+import dev.rensa.wallet.fixture.JdbcCalls;
 import dev.rensa.wallet.fixture.ShopBench;
 import dev.rensa.wallet.fixture.TestClock;
 import dev.rensa.wallet.fixture.TestDatabase;
@@ -57,10 +58,11 @@ class SaleCostTest {
 
     /** The columns after the amounts are per sale. After an intended change, copy the row that the test prints. */
     @ParameterizedTest(name = "spends {0} and earns {1}")
-    @CsvSource({"3, 1, 47.4, 3.6, 91, 7.5", "1, 0, 37.0, 3.3, 73, 4.6"})
+    @CsvSource({"3, 1, 18.9, 38.8, 3.4, 48, 7.4", "1, 0, 10.4, 29.2, 3.2, 41, 4.6"})
     void shouldCostWhatItDidBefore(
             long spent,
             long earned,
+            double rows,
             double statements,
             double commits,
             double kilobytes,
@@ -71,7 +73,8 @@ class SaleCostTest {
 
         String row = "\"" + spent + ", " + earned + ", " + cost.columns() + "\"";
         System.out.println("SaleCostTest: " + row);
-        // One more statement or call per sale fails. Random keys split other pages in each run.
+        // One more row, statement or call per sale fails. Random keys split other pages in each run.
+        assertThat(cost.rows()).as("written rows in %s", row).isCloseTo(rows, within(0.75));
         assertThat(cost.statements()).as("statements in %s", row).isCloseTo(statements, within(0.75));
         assertThat(cost.commits()).as("commits in %s", row).isCloseTo(commits, within(0.5));
         assertThat(cost.kilobytes()).as("kilobytes in %s", row).isCloseTo(kilobytes, withinPercentage(8));
@@ -128,10 +131,10 @@ class SaleCostTest {
                             .isPending())
                     .isFalse();
             assertSoftly(softly -> {
-                softly.assertThat((double) ofCharges / SALES).as("of a charge").isCloseTo(29, within(0.5));
+                softly.assertThat((double) ofCharges / SALES).as("of a charge").isCloseTo(26, within(0.5));
                 softly.assertThat(ofBlocks)
                         .as("of the block with all charges, of ordering their points, and of that block")
-                        .containsExactly(22L, 41L, 23L);
+                        .containsExactly(17L, 35L, 18L);
             });
         }
     }
@@ -140,10 +143,11 @@ class SaleCostTest {
         return new Sales.Charge(later.seller(), "before " + later.order(), later.card(), later.asset(), 1, 1);
     }
 
-    private record Cost(double statements, double commits, double kilobytes, double nodeCalls) {
+    private record Cost(double rows, double statements, double commits, double kilobytes, double nodeCalls) {
 
         static Cost soFar(CountingDatabase database, FakeNode node) throws IOException {
             return new Cost(
+                    database.calls.rows.doubleValue(),
                     database.calls.statements.doubleValue(),
                     database.calls.commits.doubleValue(),
                     database.loggedBytes() / 1e3,
@@ -152,6 +156,7 @@ class SaleCostTest {
 
         Cost perSaleSince(Cost before) {
             return new Cost(
+                    (rows - before.rows) / SALES,
                     (statements - before.statements) / SALES,
                     (commits - before.commits) / SALES,
                     (kilobytes - before.kilobytes) / SALES,
@@ -159,7 +164,8 @@ class SaleCostTest {
         }
 
         String columns() {
-            return String.format(Locale.ROOT, "%.1f, %.1f, %.0f, %.1f", statements, commits, kilobytes, nodeCalls);
+            return String.format(
+                    Locale.ROOT, "%.1f, %.1f, %.1f, %.0f, %.1f", rows, statements, commits, kilobytes, nodeCalls);
         }
     }
 
