@@ -74,7 +74,7 @@ public final class WalletDatabase extends Database {
         choosePageSize(source);
         Conversion conversion = new Conversion(source);
         if (conversion.isDue()) {
-            conversion.requireSpace(freeBytes);
+            conversion.check(freeBytes);
             apply(untilConversion(flyway, conversion.ignoredMigrations()), fresh);
             conversion.run();
         }

@@ -8,6 +8,7 @@ import dev.rensa.service.database.Sql;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import javax.sql.DataSource;
 import org.jboss.logging.Logger;
 
@@ -41,7 +42,7 @@ public final class Conversion {
     /** Takes connections without a time limit. */
     public Conversion(DataSource source) {
         this.source = source;
-        this.database = with("SET LOCAL statement_timeout = 0");
+        this.database = new Database(source, "wallet", Map.of());
     }
 
     /** The database, with settings for each transaction on PostgreSQL. */
@@ -64,13 +65,26 @@ public final class Conversion {
     }
 
     /**
-     * Checks the free space while the older release can still use the database.
+     * Checks the free space and the packed payments while the older release can still use the database.
      *
      * @param freeBytes of SQLite's disk. PostgreSQL does not tell its free space
-     * @throws IllegalStateException if the space is not enough
+     * @throws IllegalStateException if the conversion would fail
      */
-    public void requireSpace(long freeBytes) {
-        long payments = database.writeAndGet(sql -> {
+    public void check(long freeBytes) {
+        alone("nothing was changed, and the former release still starts", patient -> {
+            requireSpace(patient, freeBytes);
+            patient.write(sql -> {
+                if (hasTable(sql, "packed_segment")) {
+                    sql.forEach(
+                            "SELECT id, data FROM packed_segment",
+                            row -> SegmentFormat.expand(row.getLong(1), row.getBytes(2)));
+                }
+            });
+        });
+    }
+
+    private void requireSpace(Database patient, long freeBytes) {
+        long payments = patient.writeAndGet(sql -> {
             long count = 0;
             for (String table : List.of("transfer", "received_payment", "packed_transfer", "packed_received")) {
                 count += hasTable(sql, table) ? sql.number("SELECT COUNT(*) FROM " + table) : 0;
@@ -91,19 +105,22 @@ public final class Conversion {
         }
     }
 
-    /** Converts the remaining payments. Other replicas wait for the lock of the schema meanwhile. */
+    /** Converts the remaining payments. */
     public void run() {
+        alone("no data was lost, and the next start goes on", this::convert);
+    }
+
+    /** Works without time limits. Other replicas wait for the lock of the schema meanwhile. */
+    private void alone(String afterFailure, Consumer<Database> work) {
         try {
             if (database.isShared()) {
-                SchemaEditor.edit(source, editor -> convert(with(USE_INDEXES + editor.longTransaction())));
+                SchemaEditor.edit(source, editor -> work.accept(with(USE_INDEXES + editor.longTransaction())));
             } else {
-                convert(database);
+                work.accept(database);
             }
         } catch (SQLException | DatabaseException e) {
             throw new IllegalStateException(
-                    "could not convert the wallet's payments; no data was lost, and the next start goes on. "
-                            + e.getMessage(),
-                    e);
+                    "could not convert the wallet's payments; " + afterFailure + ". " + e.getMessage(), e);
         }
     }
 

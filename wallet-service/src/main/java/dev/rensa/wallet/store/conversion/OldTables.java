@@ -2,7 +2,6 @@ package dev.rensa.wallet.store.conversion;
 
 import dev.rensa.service.database.Dialect;
 import dev.rensa.service.database.Sql;
-import java.io.IOException;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -87,12 +86,8 @@ public final class OldTables {
         List<Long> ids = sql.queryWithFreshPlan(
                 "SELECT id, kind, data FROM old_packed_segment WHERE id > ? ORDER BY id LIMIT ?",
                 row -> {
-                    try {
-                        (row.getString(2).equals("TRANSFER") ? transfers : payments)
-                                .addAll(SegmentFormat.decode(row.getBytes(3)));
-                    } catch (IOException e) {
-                        throw new SQLException("segment " + row.getLong(1) + " of packed payments is damaged", e);
-                    }
+                    (row.getString(2).equals("TRANSFER") ? transfers : payments)
+                            .addAll(SegmentFormat.decode(row.getLong(1), row.getBytes(3)));
                     return row.getLong(1);
                 },
                 segment,

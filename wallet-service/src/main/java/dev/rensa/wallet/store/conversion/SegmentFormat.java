@@ -4,6 +4,7 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.HexFormat;
@@ -35,11 +36,17 @@ final class SegmentFormat {
 
     private SegmentFormat() {}
 
-    static List<OldPayment> decode(byte[] segment) throws IOException {
-        ByteBuffer in;
+    /** Also verifies the segment's checksum. */
+    static byte[] expand(long id, byte[] segment) throws SQLException {
         try (InflaterInputStream zlib = new InflaterInputStream(new ByteArrayInputStream(segment))) {
-            in = ByteBuffer.wrap(zlib.readAllBytes());
+            return zlib.readAllBytes();
+        } catch (IOException e) {
+            throw new SQLException("segment " + id + " of packed payments is damaged", e);
         }
+    }
+
+    static List<OldPayment> decode(long id, byte[] segment) throws SQLException {
+        ByteBuffer in = ByteBuffer.wrap(expand(id, segment));
         List<List<String>> columns = new ArrayList<>();
         for (int table = 0; table < TABLES; table++) {
             List<String> names = new ArrayList<>();
@@ -58,7 +65,7 @@ final class SegmentFormat {
         return payments;
     }
 
-    private static List<OldRow> readRows(ByteBuffer in, List<String> columns) throws IOException {
+    private static List<OldRow> readRows(ByteBuffer in, List<String> columns) throws SQLException {
         List<OldRow> rows = new ArrayList<>();
         for (long left = readNumber(in); left > 0; left--) {
             Map<String, Object> values = LinkedHashMap.newLinkedHashMap(columns.size());
@@ -68,7 +75,7 @@ final class SegmentFormat {
                     case NUMBER -> values.put(column, readNumber(in));
                     case TEXT -> values.put(column, readText(in));
                     case BASE64 -> values.put(column, Base64.getEncoder().encodeToString(readBytes(in)));
-                    default -> throw new IOException("a value has an unknown type");
+                    default -> throw new SQLException("a packed value has an unknown type");
                 }
             }
             rows.add(new OldRow(values));

@@ -140,7 +140,7 @@ class ConversionTest {
     }
 
     @Test
-    void shouldNameADamagedSegmentAndKeepIt() {
+    void shouldNameADamagedSegmentWhileTheOldTablesRemain() {
         long id = database.number("SELECT MAX(id) FROM packed_segment");
         byte[] whole = database.first("SELECT data FROM packed_segment WHERE id = ?", row -> row.getBytes(1), id)
                 .orElseThrow();
@@ -148,7 +148,7 @@ class ConversionTest {
 
         assertThatThrownBy(() -> start(source)).hasMessageContaining("segment " + id);
 
-        database.update("UPDATE old_packed_segment SET data = ? WHERE id = ?", whole, id);
+        database.update("UPDATE packed_segment SET data = ? WHERE id = ?", whole, id);
         start(source);
         assertConverted();
     }
