@@ -13,7 +13,7 @@ class SubmissionPaceTest {
     @ParameterizedTest(name = "a submission of {0} transfers is followed by a pause of {1} ms")
     @CsvSource({"1, 10", "2, 20", "3, 25"})
     void shouldPauseLessAfterASmallSubmission(int lastTransfers, long pauseMillis) {
-        SubmissionPace pace = new SubmissionPace(new RequestLoad(Clock.systemUTC()));
+        SubmissionPace pace = new SubmissionPace(new RequestLoad());
 
         assertThat(pace.pause(1, lastTransfers, Duration.ZERO)).hasMillis(pauseMillis);
     }
