@@ -25,9 +25,12 @@ import java.util.stream.Collectors;
 @Singleton
 public final class JdbcLeaseStore implements LeaseStore {
 
-    /** Selects the claim on the sender of a row in {@code sent}. Its parameter is the network's hash as text. */
-    static final String CLAIM_OF_SENDER =
-            "SELECT 1 FROM lane WHERE lane.network = ? AND lane.sender = CAST(lower(hex(sent.sender)) AS CHAR(64))";
+    /**
+     * The replica that holds the sender of a row in {@code sent}, or NULL. Its parameter is the network's hash as text.
+     * For a join or EXISTS, PostgreSQL without statistics would read all claims for each transfer.
+     */
+    static final String HOLDER = "(SELECT holder FROM lane"
+            + " WHERE lane.network = ? AND lane.sender = CAST(lower(hex(sent.sender)) AS CHAR(64)))";
 
     /** The table {@code replica_format} admits only this format. An older release cannot register, and pays nothing. */
     private static final int FORMAT = 4;
@@ -112,7 +115,7 @@ public final class JdbcLeaseStore implements LeaseStore {
     public void adopt(BlockHash network, ReplicaId replica) {
         String insert = "INSERT INTO lane (network, sender, holder)"
                 + " SELECT DISTINCT CAST(? AS CHAR(64)), lower(hex(sender)), CAST(? AS VARCHAR(36)) FROM sent"
-                + SentPayments.OF_NETWORK + " AND " + TransferRows.OPEN + " AND NOT EXISTS (" + CLAIM_OF_SENDER + ")"
+                + SentPayments.OF_NETWORK + " AND " + TransferRows.OPEN + " AND " + HOLDER + " IS NULL"
                 + " ON CONFLICT (network, sender) DO NOTHING";
         database.fence()
                 .write(replica, sql -> sql.update(insert, network.toHex(), replica.value(), network, network.toHex()));

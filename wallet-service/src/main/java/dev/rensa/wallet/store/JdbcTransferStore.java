@@ -40,7 +40,7 @@ public final class JdbcTransferStore implements TransferStore {
 
     private static final String RESERVING = OPEN + " AND sender = ? AND (nonce IS NULL OR nonce >= ?)";
 
-    private static final String HELD = " AND EXISTS (" + JdbcLeaseStore.CLAIM_OF_SENDER + " AND lane.holder = ?)";
+    private static final String HELD = " AND " + JdbcLeaseStore.HOLDER + " = ?";
 
     static final String ENDED =
             SentPayments.OF_NETWORK + " AND " + TransferRows.UNPAID + " AND transaction_id IS NOT NULL";

@@ -32,9 +32,9 @@ public final class JdbcEarningStore implements EarningStore {
             AND NOT EXISTS (SELECT 1 FROM found_earning WHERE sale_id = sale.id)
             AND (SELECT state FROM sent AS s WHERE s.id = unhex(spend_transfer) AND s.chain = 0
                 AND NOT EXISTS (SELECT 1 FROM replaced_transaction WHERE transfer_id = s.id)
-                AND NOT EXISTS (SELECT 1 FROM mined_refund AS m
+                AND (SELECT 1 FROM mined_refund AS m
                     WHERE m.network = sale.network AND m.asset = sale.asset
-                    AND m.sale = CAST(lower(hex(s.transaction_id)) AS CHAR(64)))
+                    AND m.sale = CAST(lower(hex(s.transaction_id)) AS CHAR(64)) LIMIT 1) IS NULL
             ) = 'final' AND id IN
             """;
 
