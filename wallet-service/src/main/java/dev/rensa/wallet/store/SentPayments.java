@@ -58,7 +58,7 @@ final class SentPayments {
     private static final List<String> BY_IDS = List.of(
             "SELECT former.transaction_id FROM replaced_transaction AS former CROSS JOIN sent" + OF_NETWORK
                     + " AND id = transfer_id AND former.transaction_id IN ",
-            "SELECT transaction_id FROM sent" + JdbcTransferStore.ENDED + " AND transaction_id IN ");
+            "SELECT transaction_id FROM sent" + OF_NETWORK + " AND " + TransferRows.UNPAID + " AND transaction_id IN ");
 
     /** Limits the rows that the search for assets reads. */
     private static final int MAX_TRANSFERS = 1_000;

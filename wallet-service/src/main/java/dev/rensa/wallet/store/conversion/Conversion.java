@@ -71,7 +71,7 @@ public final class Conversion {
      * @throws IllegalStateException if the conversion would fail
      */
     public void check(long freeBytes) {
-        alone("nothing was changed, and the former release still starts", patient -> {
+        alone("this start has changed nothing", patient -> {
             requireSpace(patient, freeBytes);
             patient.write(sql -> {
                 if (hasTable(sql, "packed_segment")) {
