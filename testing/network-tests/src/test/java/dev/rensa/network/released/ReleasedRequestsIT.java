@@ -73,9 +73,8 @@ class ReleasedRequestsIT {
 
     /** Wallets, cards and API keys stay. */
     private static void forgetPayments(Path database) throws SQLException {
-        String tables = "sale_refund sale card_due till_day till_hour mined_refund refunded_sale payout_line payout"
-                + " transfer_event transfer_operation transfer received_event received_operation received_payment"
-                + " packed_transfer packed_received packed_span packed_segment";
+        String tables = "sale_refund sale card_due till_day till_hour mined_refund refunded_sale payout_transfer payout"
+                + " sent_term sent received_term received event_log";
         try (Connection connection = DriverManager.getConnection("jdbc:sqlite:" + database);
                 Statement statement = connection.createStatement()) {
             for (String table : tables.split(" ", -1)) {
