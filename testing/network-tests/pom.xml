@@ -37,6 +37,12 @@
             <artifactId>error_prone_annotations</artifactId>
             <scope>provided</scope>
         </dependency>
+        <!-- TestPostgres needs it, and only the services bring their own. -->
+        <dependency>
+            <groupId>io.agroal</groupId>
+            <artifactId>agroal-api</artifactId>
+            <scope>test</scope>
+        </dependency>
     </dependencies>
 
     <build>

@@ -19,7 +19,7 @@ wallet:
   masterSecret:
     existingSecret: points-wallet
   persistence:
-    size: 70Gi
+    size: 100Gi
 explorer:
   window: 30d
   persistence:
