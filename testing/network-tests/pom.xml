@@ -37,12 +37,6 @@
             <artifactId>error_prone_annotations</artifactId>
             <scope>provided</scope>
         </dependency>
-        <!-- TestPostgres needs it, and only the services bring their own. -->
-        <dependency>
-            <groupId>io.agroal</groupId>
-            <artifactId>agroal-api</artifactId>
-            <scope>test</scope>
-        </dependency>
     </dependencies>
 
     <build>
@@ -140,6 +134,12 @@
                 <dependency>
                     <groupId>dev.rensa</groupId>
                     <artifactId>rensa-client-junit</artifactId>
+                    <scope>test</scope>
+                </dependency>
+                <!-- TestPostgres needs it, and only the services bring their own. -->
+                <dependency>
+                    <groupId>io.agroal</groupId>
+                    <artifactId>agroal-api</artifactId>
                     <scope>test</scope>
                 </dependency>
                 <!-- Runs the tests of the example project. -->
