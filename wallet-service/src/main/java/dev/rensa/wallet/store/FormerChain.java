@@ -99,8 +99,8 @@ final class FormerChain {
                 "UPDATE payout SET idempotency_key = COALESCE(former_key, idempotency_key), former_key = NULL, chain = 0"
                         + " WHERE " + payouts,
                 "UPDATE sent SET former_key = idempotency_key, idempotency_key = NULL WHERE"
-                        + " (network, wallet_id, idempotency_key) IN"
-                        + " (SELECT network, wallet_id, former_key FROM sent WHERE " + returned + ")",
+                        + " idempotency_key IS NOT NULL AND (idempotency_key, wallet_id, network) IN"
+                        + " (SELECT former_key, wallet_id, network FROM sent WHERE " + returned + ")",
                 "UPDATE sent SET idempotency_key = COALESCE(former_key, idempotency_key), former_key = NULL,"
                         + " chain = 0 WHERE " + returned)) {
             sql.update(step, parameters);

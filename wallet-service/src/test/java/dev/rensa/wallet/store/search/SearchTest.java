@@ -19,16 +19,24 @@ import dev.rensa.wallet.key.Wallet;
 import dev.rensa.wallet.key.WalletId;
 import dev.rensa.wallet.key.WalletQuery;
 import dev.rensa.wallet.listing.PaymentFilter;
+import dev.rensa.wallet.received.Income;
 import dev.rensa.wallet.received.ReceivedPayment;
+import dev.rensa.wallet.store.JdbcLeaseStore;
 import dev.rensa.wallet.store.JdbcPaymentLists;
+import dev.rensa.wallet.store.JdbcTransferStore;
 import dev.rensa.wallet.store.JdbcWalletStore;
 import dev.rensa.wallet.store.WalletDatabase;
+import dev.rensa.wallet.transfer.BlockEffects;
+import dev.rensa.wallet.transfer.FollowedBlock;
+import dev.rensa.wallet.transfer.ReplicaId;
 import dev.rensa.wallet.transfer.TransferId;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
+import java.math.BigInteger;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
@@ -91,7 +99,12 @@ class SearchTest {
         Connection kept = (Connection) Proxy.newProxyInstance(
                 getClass().getClassLoader(), new Class<?>[] {Connection.class}, (_, method, arguments) -> {
                     try {
-                        return method.getName().equals("close") ? null : method.invoke(connection, arguments);
+                        if (method.getName().equals("close")) {
+                            // As a pool does.
+                            connection.setAutoCommit(true);
+                            return null;
+                        }
+                        return method.invoke(connection, arguments);
                     } catch (InvocationTargetException e) {
                         throw e.getCause();
                     }
@@ -191,6 +204,32 @@ class SearchTest {
         assertThat(cheaply(() -> store.covered(keys, false))).hasSize(2);
         assertThat(cheaply(() -> store.beginSearch(new BookProgress(0, BookBlock.NONE, null, false))))
                 .isFalse();
+    }
+
+    @Test
+    void shouldFindThePaymentsOfABlockThatReturns() {
+        FollowedBlock block = new FollowedBlock(21, BlockHash.fromHex("bb".repeat(32)));
+        database.update(
+                "UPDATE sent SET chain = -1, block = ?, former_key = idempotency_key, idempotency_key = NULL WHERE nonce = 21",
+                block.hash());
+        ReplicaId replica = ReplicaId.fresh();
+        new JdbcLeaseStore(database).join(replica, Duration.ofMinutes(10));
+
+        long rejoined = cheaply(() -> {
+            new JdbcTransferStore(database)
+                    .recordBlocks(
+                            replica,
+                            NETWORK,
+                            ROWS,
+                            List.of(block),
+                            BigInteger.ONE,
+                            new Income(List.of(), 1, 0),
+                            BlockEffects.NONE,
+                            List.of());
+            return database.number("SELECT nonce FROM sent WHERE idempotency_key = 'key-21'");
+        });
+
+        assertThat(rejoined).isEqualTo(21);
     }
 
     private <T> T cheaply(Supplier<T> lookup) {
