@@ -1,6 +1,6 @@
 # Builds the images that the tests on a Kubernetes cluster need, loads them into it, and runs these tests.
 
-# The version that ClusterUpgradeIT upgrades from and rolls back to.
+# The version that ClusterUpgradeIT upgrades from.
 CLUSTER_RELEASED=4eac4c9
 # The first release with validators. The tests upgrade its chart, its programs and its rules.
 CLUSTER_RELEASED_QUORUM=a892541d

@@ -65,7 +65,7 @@ public final class Conversion {
     }
 
     /**
-     * Checks the free space and the packed payments while the older release can still use the database.
+     * Checks the free space and the payments while the older release can still use the database.
      *
      * @param freeBytes of SQLite's disk. PostgreSQL does not tell its free space
      * @throws IllegalStateException if the conversion would fail
@@ -74,6 +74,10 @@ public final class Conversion {
         alone("this start has changed nothing", patient -> {
             requireSpace(patient, freeBytes);
             patient.write(sql -> {
+                if (hasTable(sql, "transfer") && hasTable(sql, "received_payment")) {
+                    OldRow.check(sql, "transfer", OldTransfers::transfer);
+                    OldRow.check(sql, "received_payment", OldReceived::payment);
+                }
                 if (hasTable(sql, "packed_segment")) {
                     sql.forEach(
                             "SELECT id, data FROM packed_segment",

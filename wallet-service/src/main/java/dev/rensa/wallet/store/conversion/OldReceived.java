@@ -62,7 +62,7 @@ final class OldReceived {
         EventLog.insert(sql, events);
     }
 
-    private static ReceivedPayment payment(OldRow row) {
+    static ReceivedPayment payment(OldRow row) {
         return new ReceivedPayment(
                 BlockHash.fromHex(row.text("network")),
                 Hash.fromHex(row.text("id")),

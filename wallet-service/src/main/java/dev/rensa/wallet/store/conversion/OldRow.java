@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -18,27 +19,41 @@ import org.jspecify.annotations.Nullable;
  */
 record OldRow(Map<String, Object> values) {
     static List<OldRow> query(Sql sql, String query, Object... parameters) throws SQLException {
+        return sql.queryWithFreshPlan(query, mapper(), parameters);
+    }
+
+    /** Parses each payment of a table, and names the first one that is damaged. */
+    static void check(Sql sql, String table, Consumer<OldRow> parser) throws SQLException {
+        Sql.RowMapper<OldRow> mapper = mapper();
+        sql.forEach("SELECT * FROM " + table, row -> {
+            try {
+                parser.accept(mapper.map(row));
+            } catch (RuntimeException e) {
+                throw new SQLException("payment " + row.getString("id") + " in the table " + table + " is damaged", e);
+            }
+        });
+    }
+
+    /** Reads the rows of one result. */
+    private static Sql.RowMapper<OldRow> mapper() {
         // Asking SQLite for a label costs as much as reading a value.
         List<String> labels = new ArrayList<>();
-        return sql.queryWithFreshPlan(
-                query,
-                row -> {
-                    if (labels.isEmpty()) {
-                        ResultSetMetaData columns = row.getMetaData();
-                        for (int column = 1; column <= columns.getColumnCount(); column++) {
-                            labels.add(columns.getColumnLabel(column));
-                        }
-                    }
-                    Map<String, Object> values = HashMap.newHashMap(labels.size());
-                    for (int column = 1; column <= labels.size(); column++) {
-                        Object value = row.getObject(column);
-                        if (value != null) {
-                            values.put(labels.get(column - 1), value);
-                        }
-                    }
-                    return new OldRow(values);
-                },
-                parameters);
+        return row -> {
+            if (labels.isEmpty()) {
+                ResultSetMetaData columns = row.getMetaData();
+                for (int column = 1; column <= columns.getColumnCount(); column++) {
+                    labels.add(columns.getColumnLabel(column));
+                }
+            }
+            Map<String, Object> values = HashMap.newHashMap(labels.size());
+            for (int column = 1; column <= labels.size(); column++) {
+                Object value = row.getObject(column);
+                if (value != null) {
+                    values.put(labels.get(column - 1), value);
+                }
+            }
+            return new OldRow(values);
+        };
     }
 
     @Nullable

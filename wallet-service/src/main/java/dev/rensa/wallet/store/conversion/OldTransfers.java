@@ -92,7 +92,7 @@ final class OldTransfers {
         sql.batch("UPDATE sent SET " + column + " = ? WHERE id = unhex(?)", rows, row -> row);
     }
 
-    private static Transfer transfer(OldRow row) {
+    static Transfer transfer(OldRow row) {
         String key = row.optionalText("idempotency_key");
         return new Transfer(
                 new TransferId(row.text("id")),

@@ -24,6 +24,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The data of release 0.6 gives the same answers after its conversion. */
 @Tag("slow")
@@ -151,6 +153,18 @@ class ConversionTest {
         database.update("UPDATE packed_segment SET data = ? WHERE id = ?", whole, id);
         start(source);
         assertConverted();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"transfer, raw", "received_payment, operations"})
+    void shouldNameADamagedPaymentWhileTheOldTablesRemain(String table, String column) {
+        String id = database.first("SELECT MAX(id) FROM " + table, row -> row.getString(1))
+                .orElseThrow();
+        database.update("UPDATE " + table + " SET " + column + " = '00' WHERE id = ?", id);
+
+        assertThatThrownBy(() -> start(source)).hasMessageContaining("payment " + id + " in the table " + table);
+
+        assertThat(count(table)).isPositive();
     }
 
     static void start(DataSource source) {
