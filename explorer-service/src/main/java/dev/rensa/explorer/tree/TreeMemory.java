@@ -6,9 +6,6 @@ import java.util.List;
 /** Provides blocks and arrivals from before a restart. It may query a database and never throws. */
 public interface TreeMemory {
 
-    /** One that remembers nothing. */
-    TreeMemory NONE = (_, _) -> List.of();
-
     /** Blocks of all branches near a height, highest first. */
     List<TreeBlock> near(BlockHash network, long height);
 }

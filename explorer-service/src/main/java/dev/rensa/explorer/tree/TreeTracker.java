@@ -62,12 +62,7 @@ public final class TreeTracker implements ObservationListener {
     private final TreeListener listener;
     private Agreement agreement = Agreement.WITHOUT_NODES;
 
-    /** A keeper that remembers nothing; {@code clock} gives milliseconds since 1970-01-01 UTC. */
-    public TreeTracker(NodeDirectory directory, LongSupplier clock, TreeListener listener) {
-        this(directory, TreeMemory.NONE, clock, listener);
-    }
-
-    /** A keeper that begins with what is remembered of the network that it meets. */
+    /** Begins with the remembered blocks of the network. {@code clock} gives milliseconds since 1970-01-01 UTC. */
     public TreeTracker(NodeDirectory directory, TreeMemory memory, LongSupplier clock, TreeListener listener) {
         this.directory = directory;
         this.memory = memory;

@@ -83,7 +83,7 @@ class CommonViewTest {
     }
 
     private static ValidatorsView validator(StandstillCode code) {
-        List<ValidatorView> self = List.of(new ValidatorView(VALIDATOR, true, true, 1, 0, 1, null));
+        List<ValidatorView> self = List.of(new ValidatorView(VALIDATOR, true, true, 1, 0, 1, null, null, null, null));
         return new ValidatorsView(
                 0, null, 1, 0, 10, 9, 100, "stuck", self, List.of(), null, StandstillView.of(code, "stuck"));
     }
@@ -103,7 +103,7 @@ class CommonViewTest {
                 finalHeight,
                 100,
                 problem,
-                List.of(new ValidatorView(VALIDATOR, false, true, 1, 0, 1, null)),
+                List.of(new ValidatorView(VALIDATOR, false, true, 1, 0, 1, null, null, null, null)),
                 List.of(evidence),
                 null,
                 null);

@@ -41,7 +41,7 @@ class ValidatorReportsTest {
         FakeNode node = new FakeNode(1, VotingNetwork.CHAIN, VotingNetwork.GENESIS) {
             @Override
             public Optional<ValidatorsView> validators() {
-                ValidatorView nameless = new ValidatorView("no key", false, true, 0, 0, 0, null);
+                ValidatorView nameless = new ValidatorView("no key", false, true, 0, 0, 0, null, null, null, null);
                 return Optional.of(
                         new ValidatorsView(0, null, 1, 0, 1, 0, 0, null, List.of(nameless), List.of(), null, null));
             }

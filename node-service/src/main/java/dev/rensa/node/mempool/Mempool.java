@@ -210,11 +210,6 @@ public final class Mempool {
         return index.find(id) != null;
     }
 
-    /** From any thread. */
-    public Optional<Transaction> find(TransactionId id) {
-        return findPooled(id).map(PooledTransaction::transaction);
-    }
-
     /** A transaction with its mempool state. From any thread. */
     public Optional<PooledTransaction> findPooled(TransactionId id) {
         return Optional.ofNullable(index.find(id));

@@ -1,19 +1,14 @@
 package dev.rensa.node.mining;
 
 /**
- * Limits the hash rate, using times that are passed in. Unused budget expires after {@link #MAX_SAVED_NANOS}, so a
- * paused miner cannot catch up in a burst.
+ * Limits the hash rate, using times that are passed in. The miner starts a new budget for each block template, so
+ * unused hashes do not carry over to the next template.
  *
  * <p>Not thread-safe: the miner owns it.
  */
 public final class HashBudget {
 
-    /** Longest time whose hashes can be spent at once: a fifth of a second. */
-    public static final long MAX_SAVED_NANOS = 200_000_000L;
-
-    /**
-     * Highest cap; the hashes of {@link #MAX_SAVED_NANOS} at this rate, counted in nanoseconds, just fit into a long.
-     */
+    /** Highest cap. The hashes of a fifth of a second at this rate, counted in nanoseconds, just fit into a long. */
     public static final long MAX_HASHES_PER_SECOND = 40_000_000_000L;
 
     private static final long NANOS_PER_SECOND = 1_000_000_000L;
@@ -34,13 +29,6 @@ public final class HashBudget {
         }
         this.hashesPerSecond = hashesPerSecond;
         this.paidUntilNanos = nowNanos;
-    }
-
-    /** How many hashes may be made at this time without passing the cap. */
-    public long available(long nowNanos) {
-        paidUntilNanos = Math.max(paidUntilNanos, nowNanos - MAX_SAVED_NANOS);
-        long savedNanos = nowNanos - paidUntilNanos;
-        return savedNanos <= 0 ? 0 : Math.multiplyExact(savedNanos, hashesPerSecond) / NANOS_PER_SECOND;
     }
 
     /** Counts hashes that were made. */

@@ -295,7 +295,7 @@ class ChainAuditTest {
             @Override
             void alter(ChainAuditTest test, StorageBatch batch) {
                 test.storage.scan(Column.POSITIONS, new byte[0], null, (key, value) -> {
-                    if (batch.isEmpty()) {
+                    if (batch.changes().isEmpty()) {
                         batch.delete(Column.POSITIONS, key);
                     }
                 });

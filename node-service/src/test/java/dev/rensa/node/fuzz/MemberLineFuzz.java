@@ -24,7 +24,7 @@ public final class MemberLineFuzz {
             try {
                 list = MemberList.parse(new String(input, UTF_8));
             } catch (InvalidMemberException e) {
-                assertThat(e.lineNumber()).isPositive();
+                assertThat(e.getMessage()).containsPattern("^Line [1-9][0-9]*: ");
                 assertThat(Printable.line(e.getMessage())).isEqualTo(e.getMessage());
                 return;
             }

@@ -36,7 +36,8 @@ class MempoolAdmissionTest {
         Admission admission = mempool.admit(next, NOW);
 
         assertThat(admission).isEqualTo(new Admission.Pending());
-        assertThat(mempool.find(next.id())).contains(next);
+        assertThat(mempool.findPooled(next.id()).map(PooledTransaction::transaction))
+                .contains(next);
         assertThat(listener.admitted).containsExactly(next);
         assertThat(mempool.view().pending()).isEqualTo(1);
         assertThat(mempool.view().bytes()).isEqualTo(next.size());

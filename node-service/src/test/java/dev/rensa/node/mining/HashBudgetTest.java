@@ -14,18 +14,11 @@ class HashBudgetTest {
     void shouldGrantWhatTheTimeHasEarned() {
         HashBudget budget = new HashBudget(20_000, START);
 
-        assertThat(budget.available(START)).isZero();
-        assertThat(budget.available(START + nanos(50))).isEqualTo(1_000);
+        assertThat(budget.nanosUntil(1, START)).isPositive();
+        assertThat(budget.nanosUntil(1_000, START + nanos(50))).isZero();
         budget.spend(1_000);
-        assertThat(budget.available(START + nanos(50))).isZero();
+        assertThat(budget.nanosUntil(1, START + nanos(50))).isPositive();
         assertThat(budget.nanosUntil(400, START + nanos(50))).isEqualTo(nanos(20));
-    }
-
-    @Test
-    void shouldNotMakeUpForALongPause() {
-        HashBudget budget = new HashBudget(20_000, START);
-
-        assertThat(budget.available(START + nanos(60_000))).isEqualTo(4_000);
     }
 
     @Test
@@ -34,9 +27,10 @@ class HashBudgetTest {
         long spent = 0;
 
         for (int millis = 1; millis <= 10_000; millis++) {
-            long available = budget.available(START + nanos(millis));
-            budget.spend(available);
-            spent += available;
+            while (budget.nanosUntil(10, START + nanos(millis)) == 0) {
+                budget.spend(10);
+                spent += 10;
+            }
         }
 
         assertThat(spent).isBetween(123_440L, 123_450L);

@@ -96,18 +96,6 @@ public record ValidatorsView(
         public static final String ACTIVE = "active";
         public static final String ABSENT = "absent";
         public static final String UNKNOWN = "unknown";
-
-        /** A validator as older nodes describe it. */
-        public ValidatorView(
-                String nodeKey,
-                boolean self,
-                boolean connected,
-                long proposed,
-                long missed,
-                long voted,
-                @Nullable BallotView ballot) {
-            this(nodeKey, self, connected, proposed, missed, voted, ballot, null, null, null);
-        }
     }
 
     /**

@@ -37,13 +37,6 @@ public final class Sha256 {
         return digest.digest();
     }
 
-    /** Hash of {@code length} bytes from {@code offset} on. */
-    public static byte[] hash(byte[] source, int offset, int length) {
-        MessageDigest digest = DIGEST.get();
-        digest.update(source, offset, length);
-        return digest.digest();
-    }
-
     /** Double SHA-256, as used for block hashes. */
     public static byte[] doubleHash(byte[] source) {
         MessageDigest digest = DIGEST.get();

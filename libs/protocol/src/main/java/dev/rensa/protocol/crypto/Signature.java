@@ -59,11 +59,6 @@ public final class Signature {
         return bytes.clone();
     }
 
-    /** Writes the 64 bytes into {@code target} from {@code offset} on. */
-    public void writeTo(byte[] target, int offset) {
-        System.arraycopy(bytes, 0, target, offset, LENGTH);
-    }
-
     /** 128 lower-case hexadecimal digits. */
     public String toHex() {
         return HexFormat.of().formatHex(bytes);

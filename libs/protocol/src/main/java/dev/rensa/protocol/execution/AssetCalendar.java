@@ -47,11 +47,6 @@ public final class AssetCalendar {
         return AssetTotals.of(asset.issued() - reversed.revoked(), asset.redeemed() - reversed.refunded(), expired);
     }
 
-    /** The figures of one day. */
-    public static CalendarSum on(Day day, AssetId asset, StateReader state) {
-        return (CalendarSum) state.entry(CalendarKey.covering(asset, 0, day));
-    }
-
     /** What was refunded and revoked in a period, both days included. The result has the key of the total. */
     public static ReversalSum reversed(Day from, Day to, AssetId asset, StateReader state) {
         ReversalSum earlier = reversed(daysBefore(from.number(), asset), asset, state);

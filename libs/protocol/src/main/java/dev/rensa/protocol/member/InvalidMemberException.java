@@ -17,20 +17,18 @@ public final class InvalidMemberException extends RuntimeException {
     }
 
     private final Reason reason;
-    private final int lineNumber;
 
-    InvalidMemberException(Reason reason, int lineNumber, String message) {
+    InvalidMemberException(Reason reason, String message) {
         super(message);
         this.reason = reason;
-        this.lineNumber = lineNumber;
     }
 
     static InvalidMemberException malformed(String message) {
-        return new InvalidMemberException(Reason.MALFORMED_MEMBER, 0, message);
+        return new InvalidMemberException(Reason.MALFORMED_MEMBER, message);
     }
 
     InvalidMemberException inLine(int number) {
-        return new InvalidMemberException(reason, number, "Line " + number + ": " + getMessage());
+        return new InvalidMemberException(reason, "Line " + number + ": " + getMessage());
     }
 
     public Reason reason() {
@@ -40,11 +38,6 @@ public final class InvalidMemberException extends RuntimeException {
     /** The reason for programs, such as {@code duplicate-name}. */
     public String code() {
         return reason.name().toLowerCase(Locale.ROOT).replace('_', '-');
-    }
-
-    /** The line of a list's text, from 1; 0 if no such text was read. */
-    public int lineNumber() {
-        return lineNumber;
     }
 
     @Override

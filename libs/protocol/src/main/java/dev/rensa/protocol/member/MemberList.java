@@ -73,17 +73,16 @@ public record MemberList(List<MemberLine> members, Map<PublicKey, Long> readersA
     private static void add(MemberLine member, List<MemberLine> members) {
         if (members.size() == MAX_MEMBERS) {
             throw new InvalidMemberException(
-                    Reason.TOO_MANY_MEMBERS, 0, "A list has at most " + MAX_MEMBERS + " members.");
+                    Reason.TOO_MANY_MEMBERS, "A list has at most " + MAX_MEMBERS + " members.");
         }
         for (MemberLine other : members) {
             if (other.name().equals(member.name())) {
                 throw new InvalidMemberException(
-                        Reason.DUPLICATE_NAME, 0, "The name " + member.name() + " is already in the list.");
+                        Reason.DUPLICATE_NAME, "The name " + member.name() + " is already in the list.");
             }
             if (other.key().equals(member.key())) {
                 throw new InvalidMemberException(
                         Reason.DUPLICATE_KEY,
-                        0,
                         "The key of " + member.name() + " is already in the list, as " + other.name() + ".");
             }
         }

@@ -10,9 +10,6 @@ import java.util.List;
  */
 public record MerklePath(List<Step> steps) {
 
-    /** Longest path: a tree has at most 2³¹ − 1 leaves. */
-    public static final int MAX_STEPS = 31;
-
     /** One level up. */
     public record Step(boolean isLeft, Hash sibling) {}
 

@@ -14,7 +14,7 @@ class SignatureTest {
         Signature signature = Signature.fromHex(HEX);
         byte[] larger = new byte[70];
 
-        signature.writeTo(larger, 3);
+        System.arraycopy(signature.toBytes(), 0, larger, 3, Signature.LENGTH);
 
         assertThat(signature.toHex()).isEqualTo(HEX);
         assertThat(signature.toString()).isEqualTo(HEX);

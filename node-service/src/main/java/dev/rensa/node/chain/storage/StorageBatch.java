@@ -107,8 +107,4 @@ public final class StorageBatch {
                 .mapToLong(change -> change.value == null ? 0 : change.value.length)
                 .sum();
     }
-
-    public boolean isEmpty() {
-        return changes.isEmpty();
-    }
 }

@@ -27,9 +27,6 @@ public final class MessageLimits {
     /** Maximum number of buckets of accounts in {@link Message.GetStateChunk}: a sixty-fourth of the state. */
     public static final int MAX_CHUNK_BUCKETS = 1_024;
 
-    /** Senders add no further bucket once a chunk has passed this many bytes (1 MiB): about 22,000 accounts. */
-    public static final int CHUNK_FILL_BYTES = 1 << 20;
-
     /**
      * Maximum number of parts of a bucket: a thousand million accounts, whose transfers fill 40,000 of the usual
      * largest blocks.

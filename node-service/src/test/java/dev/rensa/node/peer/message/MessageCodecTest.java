@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import dev.rensa.node.peer.EncodedBodies;
 import dev.rensa.node.peer.MessageSamples;
+import dev.rensa.node.peer.link.AnswersInOrder;
 import dev.rensa.protocol.codec.ByteWriter;
 import dev.rensa.protocol.codec.MalformedException;
 import dev.rensa.protocol.crypto.BlockHash;
@@ -70,7 +71,7 @@ class MessageCodecTest {
 
         assertThat(emptyBytes
                         + bucketBytes
-                        + Math.max(MessageLimits.CHUNK_FILL_BYTES, MessageLimits.MAX_BUCKET_PARTS * Hash.LENGTH))
+                        + Math.max(AnswersInOrder.FILL_BYTES, MessageLimits.MAX_BUCKET_PARTS * Hash.LENGTH))
                 .isLessThanOrEqualTo(FrameType.STATE_CHUNK.maximumBytes());
     }
 

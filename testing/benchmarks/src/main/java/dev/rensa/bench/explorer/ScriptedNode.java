@@ -187,6 +187,8 @@ final class ScriptedNode implements AutoCloseable {
                 null,
                 null,
                 null,
+                null,
+                null,
                 null);
     }
 
