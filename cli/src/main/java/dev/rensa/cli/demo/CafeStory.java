@@ -157,11 +157,10 @@ final class CafeStory {
         } else {
             printer.say("This network has no lab, so the demo waits %d s for midnight.", seconds);
         }
-        stage.printer()
-                .await(
-                        DemoStage.STEP_LIMIT.plusSeconds(seconds),
-                        () -> rensa.assets().get(symbol).today().isAfter(day),
-                        () -> "The day has not ended");
+        printer.await(
+                DemoStage.STEP_LIMIT.plusSeconds(seconds),
+                () -> rensa.assets().get(symbol).today().isAfter(day),
+                () -> "The day has not ended");
         expect(500);
     }
 
@@ -197,11 +196,10 @@ final class CafeStory {
     }
 
     private void expect(long amount) {
-        stage.printer()
-                .await(
-                        DemoStage.STEP_LIMIT,
-                        () -> customer.balance(symbol).equals(points(amount)),
-                        () -> "B has " + customer.balance(symbol) + ", not " + amount);
+        printer.await(
+                DemoStage.STEP_LIMIT,
+                () -> customer.balance(symbol).equals(points(amount)),
+                () -> "B has " + customer.balance(symbol) + ", not " + amount);
         String lots = customer.holdings(symbol).stream()
                 .flatMap(held -> held.lots().stream())
                 .map(lot -> lot.quantity().value()

@@ -58,12 +58,10 @@ record DemoStage(List<NodeClient> nodes, Rensa wallet, HomeProcesses processes, 
 
     /** Waits until every node has found the others, and checks that all are of one network. */
     void meet() {
-        printer()
-                .await(
-                        STEP_LIMIT,
-                        () -> nodes.stream().allMatch(node -> node.status().peers() >= nodes.size() - 1),
-                        () -> "Not every node found the others: "
-                                + describe(nodes, status -> status.peers() + " peers"));
+        printer.await(
+                STEP_LIMIT,
+                () -> nodes.stream().allMatch(node -> node.status().peers() >= nodes.size() - 1),
+                () -> "Not every node found the others: " + describe(nodes, status -> status.peers() + " peers"));
         String network = first().status().networkHash();
         for (NodeClient node : nodes) {
             StatusView status = node.status();
@@ -99,12 +97,11 @@ record DemoStage(List<NodeClient> nodes, Rensa wallet, HomeProcesses processes, 
             throw new StoryBrokenException(victim() + " cannot be started: " + e);
         }
         String tip = first().status().tip();
-        Duration taken = printer()
-                .await(
-                        STEP_LIMIT,
-                        () -> victim().block(tip).map(BlockView::canonical).orElse(false),
-                        () -> "%s has not caught up; its tip is %s, that of %s %s"
-                                .formatted(victim(), victim().status().tip(), first(), tip));
+        Duration taken = printer.await(
+                STEP_LIMIT,
+                () -> victim().block(tip).map(BlockView::canonical).orElse(false),
+                () -> "%s has not caught up; its tip is %s, that of %s %s"
+                        .formatted(victim(), victim().status().tip(), first(), tip));
         checkBalance(victim(), account, balance);
         printer.say(
                 "%s had the block that it missed %s after its start, and says: B has %s",
@@ -117,12 +114,11 @@ record DemoStage(List<NodeClient> nodes, Rensa wallet, HomeProcesses processes, 
                 .fee(Coins.ofMon(fee.mon()))
                 .send()
                 .id();
-        printer()
-                .await(
-                        STEP_LIMIT,
-                        () -> isSubmitted(transfer),
-                        () -> "The wallet has not submitted the transfer; it is "
-                                + wallet.payments().get(transfer).state().code());
+        printer.await(
+                STEP_LIMIT,
+                () -> isSubmitted(transfer),
+                () -> "The wallet has not submitted the transfer; it is "
+                        + wallet.payments().get(transfer).state().code());
         return wallet.payments().get(transfer).transactionId().orElseThrow();
     }
 
@@ -138,15 +134,10 @@ record DemoStage(List<NodeClient> nodes, Rensa wallet, HomeProcesses processes, 
     }
 
     void agree(List<NodeClient> among) {
-        printer()
-                .await(
-                        STEP_LIMIT,
-                        () -> among.stream()
-                                        .map(node -> node.status().tip())
-                                        .distinct()
-                                        .count()
-                                == 1,
-                        () -> "The nodes do not agree: " + describe(among, StatusView::tip));
+        printer.await(
+                STEP_LIMIT,
+                () -> among.stream().map(node -> node.status().tip()).distinct().count() == 1,
+                () -> "The nodes do not agree: " + describe(among, StatusView::tip));
     }
 
     private List<ProcessName> victimsProcess() {

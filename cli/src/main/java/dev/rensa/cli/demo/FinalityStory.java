@@ -55,36 +55,32 @@ final class FinalityStory {
         savings = DemoStage.balance(stage.first(), stage.b());
         Amount funded = DemoStage.balance(stage.first(), stage.a()).plus(TWO_COINS);
         stage.wallet().faucet(Coins.ofMon(TWO_COINS.mon()), stage.a().address()).send();
-        Duration taken = stage.printer()
-                .await(
-                        DemoStage.STEP_LIMIT,
-                        () -> stage.nodes().stream()
-                                .allMatch(node ->
-                                        DemoStage.balance(node, stage.a()).equals(funded)),
-                        () -> "The coins are not on every node");
+        Duration taken = printer.await(
+                DemoStage.STEP_LIMIT,
+                () -> stage.nodes().stream()
+                        .allMatch(node -> DemoStage.balance(node, stage.a()).equals(funded)),
+                () -> "The coins are not on every node");
         printer.say("Every node says after %s: A has %s", inSeconds(taken), DemoStage.coins(funded));
     }
 
     private void payAndWait(RensaWallet from, RensaWallet to, Amount amount, List<NodeClient> among) {
         transaction = stage.pay(from, to, amount, Amount.ZERO);
-        Duration taken = stage.printer()
-                .await(
-                        DemoStage.STEP_LIMIT,
-                        () -> among.stream().allMatch(this::isFinal),
-                        () -> "The payment did not become final on every node");
+        Duration taken = printer.await(
+                DemoStage.STEP_LIMIT,
+                () -> among.stream().allMatch(this::isFinal),
+                () -> "The payment did not become final on every node");
         printer.say("Transaction %s", transaction);
         printer.say("is final on %s, %s after the wallet had submitted it.", DemoStage.names(among), inSeconds(taken));
         awaitFinalInTheWallet(from);
     }
 
     private void awaitFinalInTheWallet(RensaWallet from) {
-        stage.printer()
-                .await(
-                        DemoStage.STEP_LIMIT,
-                        () -> from.sent(Where.coins()).items().stream()
-                                .filter(payment -> payment.transactionId().equals(Optional.of(transaction)))
-                                .anyMatch(Payment::isFinal),
-                        () -> "The wallet does not say that the payment is final");
+        printer.await(
+                DemoStage.STEP_LIMIT,
+                () -> from.sent(Where.coins()).items().stream()
+                        .filter(payment -> payment.transactionId().equals(Optional.of(transaction)))
+                        .anyMatch(Payment::isFinal),
+                () -> "The wallet does not say that the payment is final");
         printer.say("The wallet says so, too.");
     }
 

@@ -104,13 +104,11 @@ final class TransferStory {
         savings = DemoStage.balance(stage.first(), stage.b());
         Amount earned = DemoStage.balance(stage.first(), stage.a());
 
-        Duration taken = stage.printer()
-                .await(
-                        DemoStage.STEP_LIMIT,
-                        () -> nodes.stream()
-                                .allMatch(node ->
-                                        DemoStage.balance(node, stage.a()).equals(earned)),
-                        () -> "A's reward is not on every node");
+        Duration taken = printer.await(
+                DemoStage.STEP_LIMIT,
+                () -> nodes.stream()
+                        .allMatch(node -> DemoStage.balance(node, stage.a()).equals(earned)),
+                () -> "A's reward is not on every node");
         printer.say(
                 "%s mined %d for A, who now has %s; every node knew after %s.",
                 stage.first(), blocks, DemoStage.coins(earned), inSeconds(taken));
@@ -118,14 +116,11 @@ final class TransferStory {
 
     private void payOneCoin() {
         transaction = stage.pay(stage.a(), stage.b(), COIN, fee);
-        Duration taken = stage.printer()
-                .await(
-                        DemoStage.STEP_LIMIT,
-                        () -> nodes.stream().allMatch(node -> isIn(node, transaction, "pending")),
-                        () -> "The transaction is not in every mempool: "
-                                + nodes.stream()
-                                        .map(this::whereTheTransactionIs)
-                                        .collect(Collectors.joining(", ")));
+        Duration taken = printer.await(
+                DemoStage.STEP_LIMIT,
+                () -> nodes.stream().allMatch(node -> isIn(node, transaction, "pending")),
+                () -> "The transaction is not in every mempool: "
+                        + nodes.stream().map(this::whereTheTransactionIs).collect(Collectors.joining(", ")));
         printer.say("Transaction %s", transaction);
         printer.say(
                 "waits in the mempool of %s, %s after the wallet had signed it.",
@@ -149,11 +144,10 @@ final class TransferStory {
     private void payHalfACoinBack() {
         // The fee is B's to pay, so B must have more than what it sends.
         transaction = stage.pay(stage.b(), stage.a(), HALF_A_COIN.minus(fee), fee);
-        stage.printer()
-                .await(
-                        DemoStage.STEP_LIMIT,
-                        () -> stage.survivors().stream().allMatch(node -> isIn(node, transaction, "pending")),
-                        () -> "The transaction is not in every mempool that is left");
+        printer.await(
+                DemoStage.STEP_LIMIT,
+                () -> stage.survivors().stream().allMatch(node -> isIn(node, transaction, "pending")),
+                () -> "The transaction is not in every mempool that is left");
         String block = mineTransaction(stage.survivors());
         for (NodeClient node : stage.survivors()) {
             stage.checkBalance(node, stage.b(), savings.plus(HALF_A_COIN));
@@ -174,13 +168,11 @@ final class TransferStory {
     /** Mines a block and waits until these nodes have it, with the transaction in it. Returns its hash. */
     private String mineTransaction(List<NodeClient> among) {
         String block = stage.first().mine(1).getFirst().hash();
-        Duration taken = stage.printer()
-                .await(
-                        DemoStage.STEP_LIMIT,
-                        () -> among.stream()
-                                .allMatch(node -> node.status().tip().equals(block)),
-                        () -> "The block %s is not everywhere: %s"
-                                .formatted(block, DemoStage.describe(among, StatusView::tip)));
+        Duration taken = printer.await(
+                DemoStage.STEP_LIMIT,
+                () -> among.stream().allMatch(node -> node.status().tip().equals(block)),
+                () -> "The block %s is not everywhere: %s"
+                        .formatted(block, DemoStage.describe(among, StatusView::tip)));
         for (NodeClient node : among) {
             String holder =
                     node.transaction(transaction).map(TransactionView::block).orElse("no block");

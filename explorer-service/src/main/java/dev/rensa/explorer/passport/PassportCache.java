@@ -5,10 +5,10 @@ import dev.rensa.explorer.observe.NodeView.Report;
 import dev.rensa.explorer.observe.ObservationListener;
 import dev.rensa.protocol.api.NodeEvent.TransactionChanged;
 import dev.rensa.protocol.crypto.TransactionId;
+import dev.rensa.service.limit.BoundedMap;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.SequencedMap;
 import java.util.function.Predicate;
@@ -34,9 +34,8 @@ public final class PassportCache implements ObservationListener {
     /** Transactions that one search compares. */
     private static final int MAX_SEARCHED = 20_000;
 
-    private final int maxTransactions;
     private final Deque<Entry> unwritten = new ArrayDeque<>();
-    private final SequencedMap<TransactionId, List<TransactionObservation>> passports = new LinkedHashMap<>();
+    private final SequencedMap<TransactionId, List<TransactionObservation>> passports;
 
     /** A stamp with its transaction. */
     public record Entry(TransactionId id, TransactionObservation stamp) {}
@@ -47,7 +46,7 @@ public final class PassportCache implements ObservationListener {
      * @param maxTransactions how many are kept; the oldest are evicted
      */
     public PassportCache(int maxTransactions) {
-        this.maxTransactions = maxTransactions;
+        this.passports = BoundedMap.fifo(maxTransactions);
     }
 
     @Override
@@ -72,9 +71,6 @@ public final class PassportCache implements ObservationListener {
                 if (unwritten.size() < MAX_UNWRITTEN) {
                     unwritten.addLast(new Entry(id, stamp));
                 }
-            }
-            if (passports.size() > maxTransactions) {
-                passports.remove(passports.keySet().iterator().next());
             }
         }
     }

@@ -7,7 +7,8 @@ import dev.rensa.explorer.observe.ObservationListener;
 import dev.rensa.explorer.observe.ObservedNode;
 import dev.rensa.protocol.api.NodeEvent;
 import dev.rensa.protocol.crypto.BlockHash;
-import java.util.LinkedHashSet;
+import dev.rensa.service.limit.BoundedMap;
+import java.util.Collections;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -26,7 +27,7 @@ public final class ReorganisationWatch implements ObservationListener {
     private final Supplier<TreeSnapshot> tree;
 
     /** Guarded by itself. */
-    private final Set<Polled> polled = new LinkedHashSet<>();
+    private final Set<Polled> polled = Collections.newSetFromMap(BoundedMap.fifo(MAX_POLLED));
 
     private record Polled(String nodeKey, BlockHash from, BlockHash to) {}
 
@@ -104,9 +105,6 @@ public final class ReorganisationWatch implements ObservationListener {
             }
             if (change.returned() == null) {
                 polled.add(key);
-                if (polled.size() > MAX_POLLED) {
-                    polled.remove(polled.iterator().next());
-                }
             }
         }
         found.accept(change);

@@ -15,9 +15,10 @@ import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.verdict.Fault;
 import dev.rensa.protocol.verdict.Rejection;
 import dev.rensa.protocol.verdict.RejectionReason;
+import dev.rensa.service.limit.BoundedMap;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -70,10 +71,10 @@ public final class CompactBlocks {
 
     private final Set<BlockHash> validating = new HashSet<>();
     private final Set<BlockHash> held = new HashSet<>();
-    private final Set<BlockHash> givenUp = new LinkedHashSet<>();
+    private final Set<BlockHash> givenUp = Collections.newSetFromMap(BoundedMap.fifo(MAX_GIVEN_UP));
 
     /** Open requests, including those that timed out. */
-    private final Set<Request> requests = new LinkedHashSet<>();
+    private final Set<Request> requests = Collections.newSetFromMap(BoundedMap.fifo(MAX_REQUESTS));
 
     /** Connected peers that let a request time out and have not responded since. The node does not wait for them. */
     private final Set<NodeKey> late = new HashSet<>();
@@ -303,9 +304,6 @@ public final class CompactBlocks {
         attempt.asked = true;
         Request request = new Request(attempt.link.key(), hash);
         requests.add(request);
-        if (requests.size() > MAX_REQUESTS) {
-            requests.remove(requests.iterator().next());
-        }
         timers.after(TIMEOUT_MILLIS, () -> {
             if (requests.contains(request)) {
                 late.add(attempt.link.key());
@@ -328,9 +326,6 @@ public final class CompactBlocks {
     private void giveUp(BlockHash hash) {
         endAttempts(hash);
         givenUp.add(hash);
-        if (givenUp.size() > MAX_GIVEN_UP) {
-            givenUp.remove(givenUp.iterator().next());
-        }
         listener.compactBlockEnded(CompactOutcome.WHOLE);
         fetchWhole.run();
     }

@@ -6,6 +6,7 @@ import dev.rensa.protocol.codec.ByteReader;
 import dev.rensa.protocol.codec.ByteWriter;
 import dev.rensa.protocol.codec.MalformedException;
 import dev.rensa.protocol.crypto.BlockHash;
+import dev.rensa.protocol.crypto.Sha256;
 import dev.rensa.protocol.quorum.Certificate;
 import java.io.IOException;
 import java.io.InputStream;
@@ -43,7 +44,7 @@ final class BackupFile {
         private long bytes;
 
         Writer(OutputStream out, BlockHash network) throws IOException {
-            this.out = new DigestOutputStream(out, ChainFile.digest());
+            this.out = new DigestOutputStream(out, Sha256.newDigest());
             write(new ByteWriter(64).writeBytes(MAGIC).writeU16(VERSION).writeFixed(network));
         }
 
@@ -78,7 +79,7 @@ final class BackupFile {
     static final class Reader {
         private final InputStream in;
         private final String name;
-        private final MessageDigest digest = ChainFile.digest();
+        private final MessageDigest digest = Sha256.newDigest();
         private final BlockHash network;
 
         Reader(InputStream in, String name) throws IOException {

@@ -6,6 +6,7 @@ import dev.rensa.node.chain.block.ChainHead;
 import dev.rensa.node.chain.storage.StorageException;
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.codec.ByteWriter;
+import dev.rensa.protocol.crypto.Sha256;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -46,7 +47,7 @@ public final class ChainExport {
     }
 
     static void write(ChainView chain, ChainHead head, OutputStream out, ProgressBar progress) throws IOException {
-        DigestOutputStream summed = new DigestOutputStream(out, ChainFile.digest());
+        DigestOutputStream summed = new DigestOutputStream(out, Sha256.newDigest());
         summed.write(new ByteWriter(ChainFile.HEAD_BYTES)
                 .writeBytes(ChainFile.MAGIC)
                 .writeU16(ChainFile.VERSION)

@@ -3,8 +3,6 @@ package dev.rensa.node.maintenance;
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.block.BlockHeader;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 
 /**
  * A chain as one file (docs/reference/node-program.md):
@@ -30,12 +28,4 @@ final class ChainFile {
     static final int MAX_BLOCK_BYTES = MIN_BLOCK_BYTES + Block.MAX_TRANSACTION_BYTES;
 
     private ChainFile() {}
-
-    static MessageDigest digest() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("SHA-256 is not available", e);
-        }
-    }
 }

@@ -4,6 +4,7 @@ import dev.rensa.protocol.block.BlockHeader;
 import dev.rensa.protocol.codec.ByteReader;
 import dev.rensa.protocol.codec.MalformedException;
 import dev.rensa.protocol.crypto.BlockHash;
+import dev.rensa.protocol.crypto.Sha256;
 import java.io.IOException;
 import java.io.InputStream;
 import java.security.MessageDigest;
@@ -16,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ChainFileReader {
     private final InputStream in;
-    private final MessageDigest digest = ChainFile.digest();
+    private final MessageDigest digest = Sha256.newDigest();
     private final BlockHash network;
     private final long lastHeight;
     private final BlockHash lastHash;

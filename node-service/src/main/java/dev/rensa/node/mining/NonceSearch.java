@@ -2,10 +2,9 @@ package dev.rensa.node.mining;
 
 import dev.rensa.protocol.block.BlockHeader;
 import dev.rensa.protocol.crypto.Sha256;
-import dev.rensa.protocol.work.CompactTarget;
+import dev.rensa.protocol.work.Work;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
-import java.math.BigInteger;
 import java.nio.ByteOrder;
 import java.security.DigestException;
 import java.security.MessageDigest;
@@ -32,7 +31,7 @@ public final class NonceSearch {
     public static OptionalLong search(BlockHeader header, long firstNonce, long count) {
         byte[] encoded = header.toBytes();
         byte[] hash = new byte[HASH_BYTES];
-        byte[] target = targetBytes(header.target());
+        byte[] target = Work.toBytes32(header.target().target());
         long highestStart = (long) LONG.get(target, 0);
         MessageDigest digest = Sha256.newDigest();
         long last = firstNonce > Long.MAX_VALUE - count ? Long.MAX_VALUE : firstNonce + count - 1;
@@ -59,15 +58,5 @@ public final class NonceSearch {
         } catch (DigestException e) {
             throw new IllegalStateException("could not write a SHA-256 digest to 32 bytes", e);
         }
-    }
-
-    private static byte[] targetBytes(CompactTarget target) {
-        BigInteger number = target.target();
-        byte[] shortest = number.toByteArray();
-        byte[] bytes = new byte[HASH_BYTES];
-        // If the highest bit is set, the encoding has a 33rd byte: a zero sign byte.
-        int length = Math.min(shortest.length, HASH_BYTES);
-        System.arraycopy(shortest, shortest.length - length, bytes, HASH_BYTES - length, length);
-        return bytes;
     }
 }

@@ -10,10 +10,10 @@ import dev.rensa.node.peer.link.Timers;
 import dev.rensa.node.peer.message.Message;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.work.Work;
+import dev.rensa.service.limit.BoundedMap;
 import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.Deque;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
@@ -44,7 +44,7 @@ final class SyncPeer {
     private final PeerLink link;
 
     private final Deque<BodyRequest> bodyRequests = new ArrayDeque<>();
-    private final Map<BlockHash, Long> lackingUntil = new LinkedHashMap<>();
+    private final Map<BlockHash, Long> lackingUntil = BoundedMap.fifo(MAX_LACKING);
 
     private BlockHash tip;
     private long height;
@@ -265,9 +265,6 @@ final class SyncPeer {
 
     void lacks(BlockHash hash, long untilMillis) {
         lackingUntil.put(hash, untilMillis);
-        if (lackingUntil.size() > MAX_LACKING) {
-            lackingUntil.remove(lackingUntil.keySet().iterator().next());
-        }
     }
 
     /** The time of the peer's unanswered request; {@link Long#MAX_VALUE} if there is none. */

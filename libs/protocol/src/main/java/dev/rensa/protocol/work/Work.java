@@ -71,7 +71,7 @@ public record Work(BigInteger value) implements Comparable<Work> {
     }
 
     /** A number from 0 to 2^256 − 1 as 32 big-endian bytes. */
-    static byte[] toBytes32(BigInteger number) {
+    public static byte[] toBytes32(BigInteger number) {
         byte[] shortest = number.toByteArray();
         byte[] bytes = new byte[LENGTH];
         // If the highest bit is set, the encoding has a 33rd byte: a zero sign byte.

@@ -11,10 +11,10 @@ import dev.rensa.protocol.state.StateBucket;
 import dev.rensa.protocol.state.StateEntry;
 import dev.rensa.protocol.state.StateKey;
 import dev.rensa.protocol.state.StateProof;
+import dev.rensa.service.limit.BoundedMap;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -39,7 +39,7 @@ public final class CheckpointState {
     private final StorageSnapshot accounts;
 
     /** Caches the parts of large buckets, so that requesting them one by one costs one scan. Guarded by itself. */
-    private final Map<Integer, BucketParts> large = new LinkedHashMap<>();
+    private final Map<Integer, BucketParts> large = BoundedMap.fifo(MAX_LARGE);
 
     /** Buckets that were found to be large, so that they are not read again. Guarded by {@link #large}. */
     private final BitSet foundLarge = new BitSet();
@@ -156,9 +156,6 @@ public final class CheckpointState {
             BucketParts parts = BucketParts.of(reader, bucket);
             if (parts.count() > 1) {
                 large.put(bucket, parts);
-            }
-            if (large.size() > MAX_LARGE) {
-                large.remove(large.keySet().iterator().next());
             }
             return parts;
         }

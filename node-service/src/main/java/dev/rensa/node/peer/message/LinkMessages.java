@@ -46,7 +46,7 @@ final class LinkMessages {
 
     static final BodyCodec<Consensus> CONSENSUS = new BodyCodec<>(
             Consensus.class,
-            (writer, consensus) -> writer.writeBytes(bytesOf(consensus.payload())),
+            (writer, consensus) -> writer.writeBytes(StateMessages.copyOf(consensus.payload())),
             reader -> new Consensus(ByteBuffer.wrap(reader.readBytes(reader.remaining()))),
             consensus -> consensus.payload().remaining());
 
@@ -57,11 +57,5 @@ final class LinkMessages {
         return RejectionReason.ofNumber(number)
                 .orElseThrow(() -> new MalformedException(
                         RejectionReason.UNKNOWN_VERSION, "goodbye with unknown reason " + number));
-    }
-
-    private static byte[] bytesOf(ByteBuffer payload) {
-        byte[] bytes = new byte[payload.remaining()];
-        payload.duplicate().get(bytes);
-        return bytes;
     }
 }

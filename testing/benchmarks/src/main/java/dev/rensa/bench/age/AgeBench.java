@@ -6,7 +6,6 @@ import dev.rensa.bench.report.Figure;
 import dev.rensa.bench.report.Report;
 import dev.rensa.bench.report.Rounds;
 import dev.rensa.bench.store.ChainFiles;
-import java.io.File;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -15,7 +14,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
-import java.util.stream.Stream;
 
 /** (r) Joining, backing up and restoring on chains of several lengths, and the effects of pruning. */
 public final class AgeBench {
@@ -133,7 +131,7 @@ public final class AgeBench {
                 double sum = 0;
                 for (int sample = 1; sample <= SAMPLES_PER_WINDOW; sample++) {
                     ledger.growTo((2L + passed) * blocks + (long) blocks * sample / SAMPLES_PER_WINDOW);
-                    sum += bytesIn(node.toFile()) / 1e6;
+                    sum += ChainFiles.bytesIn(node.toFile()) / 1e6;
                 }
                 megabytes.add(sum / SAMPLES_PER_WINDOW);
             }
@@ -145,13 +143,5 @@ public final class AgeBench {
                     "mean MB in each window, with logs: " + new Rounds<>(megabytes).text(Double::doubleValue)));
             report.add(Figure.of("r", "longest step of deleting blocks", ledger.longestStepMillis(), "ms", ""));
         }
-    }
-
-    /** Files come and go meanwhile, and one that is gone has no bytes. */
-    private static long bytesIn(File file) {
-        File[] inside = file.listFiles();
-        return inside == null
-                ? file.length()
-                : Stream.of(inside).mapToLong(AgeBench::bytesIn).sum();
     }
 }

@@ -1,10 +1,8 @@
 package dev.rensa.bench.backup;
 
-import dev.rensa.service.database.Database;
+import dev.rensa.bench.database.ServiceTables;
 import dev.rensa.service.database.Sql;
 import java.nio.file.Path;
-import java.sql.Connection;
-import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
@@ -30,7 +28,7 @@ record CopiedHistory(Path database) {
 
     /** Adds so many copies of all payments. The wallet must not be started on this database again. */
     void addCopies(int copies) {
-        with(sql -> {
+        new ServiceTables("jdbc:sqlite:" + database).with(sql -> {
             for (String setting : List.of("journal_mode = OFF", "synchronous = OFF", "cache_size = -1000000")) {
                 sql.execute("PRAGMA " + setting);
             }
@@ -77,7 +75,7 @@ record CopiedHistory(Path database) {
 
     /** Compares every value of the payments and events with another database. Returns the number of sent payments. */
     long requireSameIn(Path restored) {
-        return with(sql -> {
+        return new ServiceTables("jdbc:sqlite:" + database).with(sql -> {
             sql.update("ATTACH ? AS restored", restored.toString());
             for (String table : TABLES) {
                 String same = sql.columns(table).stream()
@@ -91,13 +89,5 @@ record CopiedHistory(Path database) {
             }
             return sql.number("SELECT COUNT(*) FROM restored.sent");
         });
-    }
-
-    private <T> T with(Database.Call<T> call) {
-        try (Connection connection = DriverManager.getConnection("jdbc:sqlite:" + database)) {
-            return call.with(new Sql(connection));
-        } catch (SQLException e) {
-            throw new IllegalStateException("could not use " + database, e);
-        }
     }
 }

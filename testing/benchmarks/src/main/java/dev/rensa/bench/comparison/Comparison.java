@@ -22,13 +22,13 @@ public final class Comparison {
 
     /** Takes the warm rate of the node in the same run. */
     public void run(double nodePerSecond) {
-        if (isInstalled(Anvil.COMMAND)) {
+        if (isInstalled(Anvil.COMMAND, report)) {
             compare("node", 1, nodePerSecond, new Anvil(directory.resolve(Anvil.COMMAND)));
         }
-        if (isInstalled(Bitcoind.COMMAND)) {
+        if (isInstalled(Bitcoind.COMMAND, report)) {
             compare("node", 1, nodePerSecond, new Bitcoind(directory.resolve(Bitcoind.COMMAND)));
         }
-        if (isInstalled(CometCoins.COMMAND)) {
+        if (isInstalled(CometCoins.COMMAND, report)) {
             SingleRequestBench.Validators rensa = bench.measureValidators();
             compare(
                     "4 validators",
@@ -38,7 +38,7 @@ public final class Comparison {
         }
     }
 
-    private boolean isInstalled(String command) {
+    static boolean isInstalled(String command, Report report) {
         boolean installed = Programs.isInstalled(command);
         if (!installed) {
             report.progress(command + " is skipped: it is not on the PATH; see testing/benchmarks/README.md");

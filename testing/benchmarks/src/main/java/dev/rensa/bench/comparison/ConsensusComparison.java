@@ -4,7 +4,6 @@ import dev.rensa.bench.finality.FinalChain;
 import dev.rensa.bench.finality.FinalityBench;
 import dev.rensa.bench.finality.FinalityBench.Result;
 import dev.rensa.bench.finality.LinksBench;
-import dev.rensa.bench.load.Programs;
 import dev.rensa.bench.report.Figure;
 import dev.rensa.bench.report.Report;
 import dev.rensa.network.line.Lines;
@@ -17,7 +16,7 @@ public final class ConsensusComparison {
 
     /** Takes the figures of Rensa in the same run. */
     public static void run(Report report, Path directory, FinalityBench bench, Result rensa) {
-        if (!isInstalled(report)) {
+        if (!Comparison.isInstalled(CometBft.COMMAND, report)) {
             return;
         }
         Result other;
@@ -35,19 +34,11 @@ public final class ConsensusComparison {
 
     /** Measures it on lines like those of Rensa. */
     public static void runAtADistance(Report report, Path directory, LinksBench bench) {
-        if (isInstalled(report)) {
+        if (Comparison.isInstalled(CometBft.COMMAND, report)) {
             try (Lines lines = new Lines();
                     FinalChain chain = CometBft.start(CometBft.COMMAND, directory, bench.spacingMillis(), lines)) {
                 bench.measure("CometBFT", chain, lines);
             }
         }
-    }
-
-    private static boolean isInstalled(Report report) {
-        boolean isInstalled = Programs.isInstalled(CometBft.COMMAND);
-        if (!isInstalled) {
-            report.progress(CometBft.COMMAND + " is skipped: it is not on the PATH; see testing/benchmarks/README.md");
-        }
-        return isInstalled;
     }
 }

@@ -78,11 +78,11 @@ public record ServiceTables(String url) {
         return url.startsWith("jdbc:sqlite");
     }
 
-    private <T> T with(Database.Call<T> call) {
+    public <T> T with(Database.Call<T> call) {
         try (Connection connection = DriverManager.getConnection(url)) {
             return call.with(new Sql(connection));
         } catch (SQLException e) {
-            throw new IllegalStateException("could not read " + url, e);
+            throw new IllegalStateException("could not use " + url, e);
         }
     }
 }

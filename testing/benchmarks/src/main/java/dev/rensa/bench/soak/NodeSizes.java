@@ -1,9 +1,9 @@
 package dev.rensa.bench.soak;
 
+import dev.rensa.bench.store.ChainFiles;
 import dev.rensa.network.cluster.LocalNetwork;
 import dev.rensa.network.cluster.LocalNode;
 import java.io.BufferedReader;
-import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -14,7 +14,6 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Memory and disk of a node, as the mean of a network's nodes.
@@ -37,7 +36,7 @@ record NodeSizes(Map<String, Long> heapBytes, double residentMebibytes, double d
         long disk = 0;
         for (LocalNode node : nodes) {
             resident += node.residentMebibytes();
-            disk += bytesIn(network.directory().resolve(node.name()).toFile());
+            disk += ChainFiles.bytesIn(network.directory().resolve(node.name()).toFile());
             liveObjects(node).forEach((name, bytes) -> heap.merge(name, bytes / nodes.size(), Long::sum));
         }
         return new NodeSizes(heap, resident / nodes.size(), disk / MEBIBYTE / nodes.size());
@@ -54,14 +53,6 @@ record NodeSizes(Map<String, Long> heapBytes, double residentMebibytes, double d
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-    }
-
-    /** The store deletes files meanwhile. {@link File} counts those as empty, where a walk would fail. */
-    private static long bytesIn(File file) {
-        File[] children = file.listFiles();
-        return children == null
-                ? file.length()
-                : Stream.of(children).mapToLong(NodeSizes::bytesIn).sum();
     }
 
     /** Not a number if the heap could not be read. */

@@ -1,6 +1,7 @@
 package dev.rensa.bench.store;
 
 import dev.rensa.node.store.Folders;
+import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -54,5 +55,13 @@ public final class ChainFiles {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /** The size of a store. {@link File} counts files that a running node deletes as empty, where a walk would fail. */
+    public static long bytesIn(File file) {
+        File[] children = file.listFiles();
+        return children == null
+                ? file.length()
+                : Stream.of(children).mapToLong(ChainFiles::bytesIn).sum();
     }
 }
