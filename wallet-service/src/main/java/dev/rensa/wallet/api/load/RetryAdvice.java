@@ -27,10 +27,5 @@ class RetryAdvice {
         if (response.getEntity() instanceof Problem problem && OVERLOAD.contains(problem.code())) {
             response.getHeaders().putSingle(HttpHeaders.RETRY_AFTER, Integer.toString(SECONDS));
         }
-        // A replica of an older release takes no forwarded change. A new connection may reach that replica.
-        if (response.getEntity() instanceof Problem problem
-                && problem.code().equals(WalletProblem.HELD_ELSEWHERE.code())) {
-            response.getHeaders().putSingle("Connection", "close");
-        }
     }
 }

@@ -1,7 +1,7 @@
 /// The stored form of the steps on which later decisions depend.
 ///
-/// The audit log has one text per step, and released versions read it during a rolling upgrade. The beginning of that
-/// text is therefore the step's code, and only `StepKind` knows it.
+/// A transfer's history has one text per step. The beginning of that text is the step's code, and only `StepKind` knows
+/// the codes.
 @NullMarked
 package dev.rensa.wallet.transfer.step;
 
