@@ -9,6 +9,7 @@ import dev.rensa.wallet.key.Vault;
 import dev.rensa.wallet.node.Network;
 import dev.rensa.wallet.node.Node;
 import dev.rensa.wallet.node.Nodes;
+import dev.rensa.wallet.payment.ChangeForwarder;
 import dev.rensa.wallet.shop.store.ShopBacklog;
 import dev.rensa.wallet.store.DueTimes;
 import dev.rensa.wallet.transfer.tracking.AccountSearch;
@@ -36,12 +37,14 @@ class ScheduledJobs {
     private final Vault vault;
     private final VaultOpener opener;
     private final Dispatcher dispatcher;
+    private final ChangeForwarder forwarder;
     private final ShopBacklog backlog;
     private final DueTimes dueTimes;
     private final Progress progress;
     private final Task discovery;
     private final Task nodeChecks;
     private final Task keys;
+    private final Task forwardedChanges;
 
     ScheduledJobs(
             NodePool<Node> pool,
@@ -54,6 +57,7 @@ class ScheduledJobs {
             Vault vault,
             VaultOpener opener,
             Dispatcher dispatcher,
+            ChangeForwarder forwarder,
             ShopBacklog backlog,
             DueTimes dueTimes,
             Progress progress,
@@ -69,12 +73,14 @@ class ScheduledJobs {
         this.vault = vault;
         this.opener = opener;
         this.dispatcher = dispatcher;
+        this.forwarder = forwarder;
         this.backlog = backlog;
         this.dueTimes = dueTimes;
         this.progress = progress;
         this.discovery = progress.task("discovery").withInterval(config.discoveryInterval());
         this.nodeChecks = progress.task("node-checks").withInterval(config.healthInterval());
         this.keys = progress.task("api-keys").withInterval(config.access().refreshInterval());
+        this.forwardedChanges = progress.task("forwarded-changes");
         tracker.progress().withInterval(config.trackInterval());
     }
 
@@ -133,6 +139,11 @@ class ScheduledJobs {
     @Scheduled(every = "1s", concurrentExecution = Scheduled.ConcurrentExecution.SKIP)
     void keepBooks() {
         bookkeeper.round();
+    }
+
+    @Scheduled(every = "1s", concurrentExecution = Scheduled.ConcurrentExecution.SKIP)
+    void serveForwardedChanges() {
+        forwardedChanges.run(forwarder::round);
     }
 
     @Scheduled(every = "5s", concurrentExecution = Scheduled.ConcurrentExecution.SKIP)

@@ -60,15 +60,6 @@ public final class Vault {
     }
 
     /**
-     * Opens the vault, and creates it on first start.
-     *
-     * @throws VaultException if it was made with another secret
-     */
-    public static Vault open(VaultStore store, MasterSecret secret, SecureRandom random) {
-        return open(store, Optional.of(secret), random, Clock.systemUTC());
-    }
-
-    /**
      * Opens the vault, and creates it on first start. Without a secret it stays locked until a user provides the
      * passphrase.
      *

@@ -31,11 +31,6 @@ public record Wallet(
     /** Longest reference in characters. */
     public static final int MAX_REFERENCE_LENGTH = 255;
 
-    /** A wallet without a reference. */
-    public Wallet(WalletId id, String label, long createdAtMillis, boolean watchOnly, List<Account> accounts) {
-        this(id, label, null, createdAtMillis, watchOnly, accounts);
-    }
-
     public Optional<Account> account(int index) {
         return accounts.stream().filter(account -> account.index() == index).findFirst();
     }

@@ -20,10 +20,6 @@ public record WalletQuery(
         int offset,
         int limit) {
 
-    public static WalletQuery all(int offset, int limit) {
-        return new WalletQuery(List.of(), null, null, null, null, offset, limit);
-    }
-
     public static WalletQuery ofReference(String reference) {
         return new WalletQuery(List.of(), reference, null, null, null, 0, 1);
     }

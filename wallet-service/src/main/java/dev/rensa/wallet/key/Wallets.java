@@ -45,7 +45,7 @@ public final class Wallets {
 
     /** A wallet with a fresh mnemonic of 12 words and no passphrase, which the caller shows once and closes. */
     public Created create(String label) {
-        return create(label, 12, new char[0]);
+        return create(WalletName.of(label), 12, new char[0], NO_SCOPE);
     }
 
     /**
@@ -54,10 +54,6 @@ public final class Wallets {
      * @param words 12 or 24
      * @param passphrase BIP-39 passphrase, or empty; it is needed to restore the wallet
      */
-    public Created create(String label, int words, char[] passphrase) {
-        return create(WalletName.of(label), words, passphrase, NO_SCOPE);
-    }
-
     public Created create(WalletName name, int words, char[] passphrase, WriteScope scope) {
         Mnemonic mnemonic = Mnemonic.generate(random, words);
         try (WalletSecret secret = new WalletSecret(copy(mnemonic), passphrase);

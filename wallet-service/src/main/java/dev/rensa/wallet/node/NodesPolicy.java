@@ -9,9 +9,4 @@ import org.jspecify.annotations.Nullable;
  * @param production refuse the development genesis
  * @param pinnedNetwork the only network that is served; any, when absent
  */
-public record NodesPolicy(boolean production, @Nullable BlockHash pinnedNetwork, OwnNodes own) {
-
-    public NodesPolicy(boolean production, @Nullable BlockHash pinnedNetwork) {
-        this(production, pinnedNetwork, OwnNodes.FIRST);
-    }
-}
+public record NodesPolicy(boolean production, @Nullable BlockHash pinnedNetwork, OwnNodes own) {}

@@ -39,18 +39,6 @@ public record Policy(
         assets = Map.copyOf(assets);
     }
 
-    public Policy withMaxTransfer(long mon) {
-        return new Policy(mon, maxDay, approvalAbove, recipients, assets);
-    }
-
-    public Policy withMaxDay(long mon) {
-        return new Policy(maxTransfer, mon, approvalAbove, recipients, assets);
-    }
-
-    public Policy withApprovalAbove(long mon) {
-        return new Policy(maxTransfer, maxDay, mon, recipients, assets);
-    }
-
     public Policy withRecipients(Set<PublicKey> allowed) {
         return new Policy(maxTransfer, maxDay, approvalAbove, allowed, assets);
     }

@@ -2,47 +2,96 @@ package dev.rensa.wallet.received;
 
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.service.database.Database;
+import dev.rensa.service.database.Sql;
 import dev.rensa.wallet.key.Account;
+import dev.rensa.wallet.key.AccountRows;
 import dev.rensa.wallet.key.WalletId;
+import jakarta.inject.Singleton;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /**
- * Reads received payments, which are written together with their blocks. Thread-safe. Every method throws
+ * Finds the owners of received payments, and stores the searches for earlier payments. Thread-safe. Every method throws
  * {@code DatabaseException} when the storage fails.
  */
-public interface ReceivedStore {
+@Singleton
+public final class ReceivedStore {
 
     /** Maximum number of keys of one {@link #owners}. */
-    int MAX_KEYS = 500;
+    public static final int MAX_KEYS = 500;
+
+    private final Database database;
+
+    public ReceivedStore(Database database) {
+        this.database = database;
+    }
 
     /**
      * Those of the keys that are accounts here.
      *
      * @param keys at most {@link #MAX_KEYS}
      */
-    Map<PublicKey, Account> owners(Collection<PublicKey> keys);
+    public Map<PublicKey, Account> owners(Collection<PublicKey> keys) {
+        return database
+                .query(
+                        AccountRows.SELECT + " WHERE public_key IN " + Sql.placeholders(keys.size()),
+                        AccountRows::read,
+                        keys.stream().map(PublicKey::toHex).toList())
+                .stream()
+                .collect(Collectors.toMap(Account::key, Function.identity()));
+    }
 
     /** The search through older blocks that is under way, if one is. */
-    Optional<SearchProgress> search(BlockHash network);
+    public Optional<SearchProgress> search(BlockHash network) {
+        return database.first(
+                "SELECT request, next_height, end_height FROM received_search WHERE network = ?",
+                row -> new SearchProgress(
+                        row.getLong("request"), row.getLong("next_height"), Sql.nullableLong(row, "end_height")),
+                network.toHex());
+    }
 
     /** Starts or restarts the search through older blocks. */
-    void requestSearch(BlockHash network);
+    public void requestSearch(BlockHash network) {
+        request("VALUES (?, 1, " + SearchProgress.FIRST_HEIGHT + ")", network.toHex());
+    }
 
     /** Starts or restarts the search on every known network. */
-    void requestSearches();
+    public void requestSearches() {
+        // Without the condition, SQLite would parse the next clause as part of a join.
+        request("SELECT hash, 1, " + SearchProgress.FIRST_HEIGHT + " FROM network WHERE TRUE");
+    }
+
+    private void request(String rows, Object... parameters) {
+        database.update(
+                "INSERT INTO received_search (network, request, next_height) " + rows
+                        + " ON CONFLICT (network) DO UPDATE SET request = received_search.request + 1,"
+                        + " next_height = excluded.next_height, end_height = NULL",
+                parameters);
+    }
 
     /** Records that the chain must be asked which accounts of an imported wallet were used. */
-    void requestAccountSearch(WalletId wallet);
+    public void requestAccountSearch(WalletId wallet) {
+        database.update("UPDATE wallet SET unsearched = 1 WHERE id = ?", wallet.value());
+    }
 
     /** Up to 100 of the wallets for which that has not been done yet. */
-    List<WalletId> unsearchedWallets();
+    public List<WalletId> unsearchedWallets() {
+        return database.query(
+                "SELECT id FROM wallet WHERE unsearched = 1 LIMIT 100", row -> new WalletId(row.getString(1)));
+    }
 
     /** Records that all used accounts of a wallet were added. */
-    void endAccountSearch(WalletId wallet);
+    public void endAccountSearch(WalletId wallet) {
+        database.update("UPDATE wallet SET unsearched = 0 WHERE id = ?", wallet.value());
+    }
 
     /** Whether there is any account that could have received something. */
-    boolean hasAccounts();
+    public boolean hasAccounts() {
+        return database.number("SELECT 1 FROM account LIMIT 1") == 1;
+    }
 }

@@ -7,6 +7,7 @@ import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.service.database.Lookup;
 import dev.rensa.service.database.Sql;
 import dev.rensa.wallet.key.Account;
+import dev.rensa.wallet.key.AccountRows;
 import dev.rensa.wallet.transfer.BlockEffects;
 import dev.rensa.wallet.transfer.Divergence;
 import dev.rensa.wallet.transfer.Transfer;
@@ -102,9 +103,8 @@ public final class JdbcForgottenStore implements ForgottenStore {
     @Override
     public List<Account> senders(BlockHash network) {
         return database.query(
-                JdbcWalletStore.SELECT_ACCOUNT
-                        + " WHERE public_key IN (SELECT sender FROM unknown_transaction WHERE network = ?)",
-                JdbcWalletStore::readAccount,
+                AccountRows.SELECT + " WHERE public_key IN (SELECT sender FROM unknown_transaction WHERE network = ?)",
+                AccountRows::read,
                 network.toHex());
     }
 

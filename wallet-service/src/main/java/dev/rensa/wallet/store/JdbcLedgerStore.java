@@ -26,7 +26,7 @@ public final class JdbcLedgerStore implements LedgerStore {
     @Override
     public void setServed(Optional<BlockHash> network) {
         String hash = network.map(BlockHash::toHex).orElse("");
-        database.write(sql -> sql.update("UPDATE network SET served = CASE WHEN hash = ? THEN 1 ELSE 0 END", hash));
+        database.update("UPDATE network SET served = CASE WHEN hash = ? THEN 1 ELSE 0 END", hash);
     }
 
     @Override
@@ -37,8 +37,7 @@ public final class JdbcLedgerStore implements LedgerStore {
     @Override
     public void setDisputed(BlockHash network, boolean disputed) {
         if (isDisputed(network) != disputed) {
-            database.write(sql ->
-                    sql.update("UPDATE network SET disputed = ? WHERE hash = ?", disputed ? 1 : 0, network.toHex()));
+            database.update("UPDATE network SET disputed = ? WHERE hash = ?", disputed ? 1 : 0, network.toHex());
         }
     }
 

@@ -6,6 +6,7 @@ import dev.rensa.service.database.Lookup;
 import dev.rensa.service.database.Sql;
 import dev.rensa.wallet.books.BookCoverage;
 import dev.rensa.wallet.key.Account;
+import dev.rensa.wallet.key.AccountRows;
 import dev.rensa.wallet.key.Wallet;
 import dev.rensa.wallet.key.WalletExistsException;
 import dev.rensa.wallet.key.WalletId;
@@ -30,7 +31,6 @@ public final class JdbcWalletStore implements WalletStore {
 
     private static final String SELECT = "SELECT id, label, reference, created_at,"
             + " (SELECT 1 FROM wallet_secret WHERE wallet_id = wallet.id) AS has_secret FROM wallet";
-    static final String SELECT_ACCOUNT = "SELECT wallet_id, account_index, public_key, created_at, label FROM account";
 
     private static final String SAVE_KEY = Sql.insert("account_key", "public_key, sealed")
             + " ON CONFLICT (public_key) DO UPDATE SET sealed = excluded.sealed";
@@ -44,12 +44,12 @@ public final class JdbcWalletStore implements WalletStore {
     public JdbcWalletStore(Database database) {
         this.database = database;
         this.byId = new Lookup<>(database, SELECT, "id", JdbcWalletStore::read);
-        this.accountsByWallet = new Lookup<>(database, SELECT_ACCOUNT, "wallet_id", JdbcWalletStore::readAccount);
+        this.accountsByWallet = new Lookup<>(database, AccountRows.SELECT, "wallet_id", AccountRows::read);
         this.payingByKey = new Lookup<>(
                 database,
-                SELECT_ACCOUNT + " JOIN wallet_secret USING (wallet_id)",
+                AccountRows.SELECT + " JOIN wallet_secret USING (wallet_id)",
                 "public_key",
-                JdbcWalletStore::readAccount);
+                AccountRows::read);
         this.keys = new Lookup<>(
                 database, "SELECT sealed, public_key FROM account_key", "public_key", row -> row.getString(1));
     }
@@ -163,20 +163,11 @@ public final class JdbcWalletStore implements WalletStore {
                 List.of());
     }
 
-    static Account readAccount(ResultSet row) throws SQLException {
-        return new Account(
-                new WalletId(row.getString("wallet_id")),
-                row.getInt("account_index"),
-                PublicKey.fromHex(row.getString("public_key")),
-                row.getLong("created_at"),
-                row.getString("label"));
-    }
-
     private List<Wallet> withAccounts(List<Wallet> wallets) {
         Map<WalletId, List<Account>> accounts = database
                 .query(
-                        SELECT_ACCOUNT + " WHERE wallet_id IN " + Sql.placeholders(wallets.size()),
-                        JdbcWalletStore::readAccount,
+                        AccountRows.SELECT + " WHERE wallet_id IN " + Sql.placeholders(wallets.size()),
+                        AccountRows::read,
                         wallets.stream().map(wallet -> wallet.id().value()).toList())
                 .stream()
                 .collect(Collectors.groupingBy(Account::wallet));
@@ -214,9 +205,9 @@ public final class JdbcWalletStore implements WalletStore {
     private static void takeOver(Sql sql, Account account) throws SQLException {
         String key = account.key().toHex();
         Optional<Account> watcher = sql.first(
-                SELECT_ACCOUNT + " WHERE public_key = ?"
+                AccountRows.SELECT + " WHERE public_key = ?"
                         + " AND NOT EXISTS (SELECT 1 FROM wallet_secret WHERE wallet_id = account.wallet_id)",
-                JdbcWalletStore::readAccount,
+                AccountRows::read,
                 key);
         if (watcher.isEmpty()) {
             return;

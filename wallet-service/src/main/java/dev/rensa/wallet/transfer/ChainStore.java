@@ -59,6 +59,11 @@ public interface ChainStore {
     /** The highest stored block at or below a height. The forgotten transactions up to it are stored. */
     Optional<FollowedBlock> followedUpTo(BlockHash network, long height);
 
+    /** The height of the last stored block; 0 without one. */
+    default long followedHeight(BlockHash network) {
+        return followedUpTo(network, Long.MAX_VALUE).map(FollowedBlock::height).orElse(0L);
+    }
+
     /** Whether the forgotten transactions up to the block of a view are stored. */
     default boolean covers(BlockHash network, AccountView view) {
         return followedUpTo(network, view.height())

@@ -6,7 +6,7 @@ import java.util.Optional;
 
 /**
  * Stores webhooks and deliveries. Safe for use by several threads and several replicas. Every method throws
- * {@link dev.rensa.wallet.transfer.DatabaseException} when the storage fails.
+ * {@link dev.rensa.service.database.DatabaseException} when the storage fails.
  */
 public interface WebhookStore {
 

@@ -22,6 +22,7 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -91,7 +92,7 @@ class VaultOpenerTest {
     }
 
     private byte[] keyOf(MasterSecret secret) {
-        return Vault.open(store, secret, random).copyDataKey();
+        return Vault.open(store, Optional.of(secret), random, Clock.systemUTC()).copyDataKey();
     }
 
     private Vault start(String passphrase) {

@@ -17,6 +17,7 @@ import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.HashSet;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -42,7 +43,8 @@ class BackupSeriesTest implements BackupSeries.Register {
         database = TestDatabase.sqlite(directory).open();
         Path secret = directory.resolve("secret");
         MasterSecret.generate(secret, random);
-        Vault vault = Vault.open(new JdbcVaultStore(database), MasterSecret.ofFile(secret), random);
+        Vault vault = Vault.open(
+                new JdbcVaultStore(database), Optional.of(MasterSecret.ofFile(secret)), random, Clock.systemUTC());
         backups = new Backups(new JdbcArchive(database, () -> null), vault, random, Clock.systemUTC());
         folder = new BackupSeries(directory.resolve("backups"));
         first = backUp(10, 1);

@@ -339,7 +339,8 @@ class BackupStoryTest {
         assertThatThrownBy(() -> next.restore(file, PASSPHRASE))
                 .isInstanceOf(BackupException.class)
                 .hasMessageContaining("has wallets already");
-        assertThat(next.wallets().list(WalletQuery.all(0, 10))).hasSize(1);
+        assertThat(next.wallets().list(new WalletQuery(List.of(), null, null, null, null, 0, 10)))
+                .hasSize(1);
     }
 
     /** The former wallet's. */
@@ -388,7 +389,7 @@ class BackupStoryTest {
         new JdbcPolicyStore(database)
                 .save(
                         wallet.value(),
-                        Policy.NONE.withMaxDay(MUCH).withApprovalAbove(1000L).withRecipients(Set.of(RECIPIENT)));
+                        new Policy(null, MUCH, 1000L, Set.of(), Map.of()).withRecipients(Set.of(RECIPIENT)));
         new JdbcPolicyStore(database)
                 .count(wallet.value(), List.of(new PolicyStore.Claim("c".repeat(64), null, 5, MUCH)), 2, 0);
         new JdbcApprovalStore(database)

@@ -27,9 +27,9 @@ import dev.rensa.wallet.key.Wallet;
 import dev.rensa.wallet.node.Assets;
 import dev.rensa.wallet.node.Nodes;
 import dev.rensa.wallet.node.NodesPolicy;
+import dev.rensa.wallet.node.OwnNodes;
 import dev.rensa.wallet.problem.WalletProblem;
 import dev.rensa.wallet.received.ReceivedStore;
-import dev.rensa.wallet.store.JdbcReceivedStore;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferState;
 import dev.rensa.wallet.transfer.tracking.AccountSearch;
@@ -296,7 +296,7 @@ class BooksStoryTest {
         BookStore store = new BookStore(bench.database());
 
         // As after a restart, the blocks that the tracker has read are not in memory.
-        Nodes nodes = new Nodes(List.of(node, full), new NodesPolicy(false, null), Clock.systemUTC());
+        Nodes nodes = new Nodes(List.of(node, full), new NodesPolicy(false, null, OwnNodes.FIRST), Clock.systemUTC());
         Bookkeeper restarted = new Bookkeeper(nodes, store, Progress.monotonic());
         nodes.refresh();
 
@@ -340,7 +340,7 @@ class BooksStoryTest {
         issuer.issue(holder, 5, Day.NEVER);
         issuer.carryOut(new AssetOperation.Reclaim(issuer.asset(), holder, OTHER, lastDay, 30, "lost card"));
         long before = chain.height();
-        ReceivedStore searches = new JdbcReceivedStore(bench.database());
+        ReceivedStore searches = new ReceivedStore(bench.database());
         searches.requestAccountSearch(wallet.id());
         catchUp();
         BookSubject points = new BookSubject(wallet.id(), null, new Assets(bench.nodes()).definition(issuer.asset()));

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -31,7 +32,8 @@ class SigningKeysTest {
         Path secret = directory.resolve("secret");
         MasterSecret.generate(secret, RANDOM);
         database = TestDatabase.sqlite(directory).open();
-        vault = Vault.open(new JdbcVaultStore(database), MasterSecret.ofFile(secret), RANDOM);
+        vault = Vault.open(
+                new JdbcVaultStore(database), Optional.of(MasterSecret.ofFile(secret)), RANDOM, Clock.systemUTC());
         hanako = restarted().create("hanako").wallet().accounts().getFirst();
         taro = restarted().create("taro").wallet().accounts().getFirst();
     }

@@ -260,7 +260,8 @@ class VaultTest {
                 vault(TestDatabase.sqlite(directory).open(), generatedFile()),
                 RANDOM,
                 Clock.systemUTC());
-        Wallets.Created created = wallets.create("hidden", 24, "正しい馬".toCharArray());
+        Wallets.Created created =
+                wallets.create(WalletName.of("hidden"), 24, "正しい馬".toCharArray(), (_, write) -> write.run());
         Account first = created.wallet().accounts().getFirst();
 
         Account second = wallets.addAccount(created.wallet(), "second");
@@ -306,6 +307,6 @@ class VaultTest {
     }
 
     private static Vault vault(WalletDatabase database, MasterSecret secret) {
-        return Vault.open(new JdbcVaultStore(database), secret, RANDOM);
+        return Vault.open(new JdbcVaultStore(database), Optional.of(secret), RANDOM, Clock.systemUTC());
     }
 }

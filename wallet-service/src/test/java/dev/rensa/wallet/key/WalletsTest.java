@@ -38,7 +38,8 @@ class WalletsTest {
         Path file = directory.resolve("generated");
         MasterSecret.generate(file, RANDOM);
         store = new JdbcWalletStore(database);
-        vault = Vault.open(new JdbcVaultStore(database), MasterSecret.ofFile(file), RANDOM);
+        vault = Vault.open(
+                new JdbcVaultStore(database), Optional.of(MasterSecret.ofFile(file)), RANDOM, Clock.systemUTC());
     }
 
     @Test

@@ -13,6 +13,7 @@ import dev.rensa.wallet.node.AccountViews;
 import dev.rensa.wallet.node.Fees;
 import dev.rensa.wallet.node.Nodes;
 import dev.rensa.wallet.node.NodesPolicy;
+import dev.rensa.wallet.node.OwnNodes;
 import dev.rensa.wallet.transfer.Order;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -33,8 +34,10 @@ class DeadlinesTest {
         chain.mine(2);
         try (WalletBench bench = new WalletBench(directory, chain, List.of(new FakeNode("a", chain)))) {
             Wallet wallet = bench.wallets().create("till").wallet();
-            Nodes mining =
-                    new Nodes(List.of(new FakeNode("b", FakeChain.development())), new NodesPolicy(false, null), clock);
+            Nodes mining = new Nodes(
+                    List.of(new FakeNode("b", FakeChain.development())),
+                    new NodesPolicy(false, null, OwnNodes.FIRST),
+                    clock);
             mining.refresh();
 
             assertThat(deadline(bench.nodes(), wallet, null, null))

@@ -18,8 +18,8 @@ import org.junit.jupiter.api.Test;
 
 class RememberedPoliciesTest {
 
-    private static final Policy STRICT = Policy.NONE.withMaxTransfer(1L);
-    private static final Policy LAX = Policy.NONE.withMaxTransfer(1000L);
+    private static final Policy STRICT = TestPolicies.maxTransfer(1L);
+    private static final Policy LAX = TestPolicies.maxTransfer(1000L);
 
     private final Disk disk = new Disk();
     private final RememberedPolicies policies = new RememberedPolicies(disk, Runnable::run);

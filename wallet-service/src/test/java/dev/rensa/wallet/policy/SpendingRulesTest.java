@@ -25,9 +25,9 @@ class SpendingRulesTest {
 
     private static final PublicKey KEY = PublicKey.fromHex("11".repeat(32));
     private static final WalletId ID = new WalletId("till");
-    private static final Wallet TILL = new Wallet(ID, "till", 0, true, List.of(new Account(ID, 0, KEY, 0, null)));
+    private static final Wallet TILL = new Wallet(ID, "till", null, 0, true, List.of(new Account(ID, 0, KEY, 0, null)));
 
-    private static final Policy POLICY = Policy.NONE.withMaxDay(100L);
+    private static final Policy POLICY = TestPolicies.maxDay(100L);
 
     @TempDir
     Path directory;

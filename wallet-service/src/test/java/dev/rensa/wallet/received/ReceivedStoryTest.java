@@ -16,7 +16,6 @@ import dev.rensa.wallet.fixture.WalletBench;
 import dev.rensa.wallet.key.Account;
 import dev.rensa.wallet.key.Wallet;
 import dev.rensa.wallet.key.WalletId;
-import dev.rensa.wallet.store.JdbcReceivedStore;
 import dev.rensa.wallet.store.JdbcTransferFeed;
 import dev.rensa.wallet.transfer.NoticeType;
 import dev.rensa.wallet.transfer.ReceivedNotice;
@@ -264,7 +263,7 @@ class ReceivedStoryTest {
         try (WalletBench other = new WalletBench(late, elsewhere, chain, List.of(node))) {
             WalletId watching =
                     other.wallets().watch("watching", List.of(WATCHED)).id();
-            ReceivedStore store = new JdbcReceivedStore(other.database());
+            ReceivedStore store = new ReceivedStore(other.database());
 
             other.round();
             other.lookUntil(() -> store.search(chain.network()).isEmpty());
@@ -322,8 +321,8 @@ class ReceivedStoryTest {
         return transaction;
     }
 
-    private JdbcReceivedStore store() {
-        return new JdbcReceivedStore(bench.database());
+    private ReceivedStore store() {
+        return new ReceivedStore(bench.database());
     }
 
     private List<ReceivedPayment> received(WalletId wallet) {

@@ -45,7 +45,8 @@ class JdbcApprovalStoreTest {
         WalletDatabase database = database(directory).open();
         WalletId wallet = new WalletId("till");
         Account account = new Account(wallet, 0, PublicKey.fromHex("11".repeat(32)), 0, null);
-        new JdbcWalletStore(database).add(new Wallet(wallet, "till", 0, true, List.of(account)), Optional.empty());
+        new JdbcWalletStore(database)
+                .add(new Wallet(wallet, "till", null, 0, true, List.of(account)), Optional.empty());
         store = new JdbcApprovalStore(database);
     }
 

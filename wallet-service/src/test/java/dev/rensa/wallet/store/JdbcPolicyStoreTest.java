@@ -12,8 +12,10 @@ import dev.rensa.wallet.policy.AssetLimits;
 import dev.rensa.wallet.policy.Policy;
 import dev.rensa.wallet.policy.PolicyStore;
 import dev.rensa.wallet.policy.PolicyStore.Claim;
+import dev.rensa.wallet.policy.TestPolicies;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executors;
@@ -53,7 +55,9 @@ class JdbcPolicyStoreTest {
         WalletDatabase database = home.open();
         WalletId id = new WalletId("till");
         new JdbcWalletStore(database)
-                .add(new Wallet(id, "till", 0, true, List.of(new Account(id, 0, KEY, 0, null))), Optional.empty());
+                .add(
+                        new Wallet(id, "till", null, 0, true, List.of(new Account(id, 0, KEY, 0, null))),
+                        Optional.empty());
         store = new JdbcPolicyStore(database);
         other = new JdbcPolicyStore(home.open());
     }
@@ -62,19 +66,8 @@ class JdbcPolicyStoreTest {
     void shouldKeepAPolicyAndReplaceIt() {
         assertThat(store.find("till")).isEmpty();
 
-        store.save(
-                "till",
-                Policy.NONE
-                        .withMaxTransfer(1L)
-                        .withMaxDay(2L)
-                        .withApprovalAbove(3L)
-                        .withRecipients(Set.of(KEY)));
-        assertThat(store.find("till"))
-                .contains(Policy.NONE
-                        .withMaxTransfer(1L)
-                        .withMaxDay(2L)
-                        .withApprovalAbove(3L)
-                        .withRecipients(Set.of(KEY)));
+        store.save("till", new Policy(1L, 2L, 3L, Set.of(), Map.of()).withRecipients(Set.of(KEY)));
+        assertThat(store.find("till")).contains(new Policy(1L, 2L, 3L, Set.of(), Map.of()).withRecipients(Set.of(KEY)));
 
         store.save("till", Policy.NONE);
         assertThat(store.find("till")).contains(Policy.NONE);
@@ -82,7 +75,7 @@ class JdbcPolicyStoreTest {
 
     @Test
     void shouldNeverLetManyAtOnceTakeMoreThanTheDayHolds() throws Exception {
-        store.save("till", Policy.NONE.withMaxDay(100L));
+        store.save("till", TestPolicies.maxDay(100L));
 
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
             List<Future<Counted>> answers = IntStream.range(0, 40)
@@ -99,7 +92,7 @@ class JdbcPolicyStoreTest {
     @Test
     void shouldNeverShowTheLimitsOfOnePolicyWithTheRecipientsOfAnother() throws Exception {
         Policy few = Policy.NONE.withRecipients(Set.of(KEY));
-        Policy little = Policy.NONE.withMaxTransfer(1L);
+        Policy little = TestPolicies.maxTransfer(1L);
         store.save("till", few);
         AtomicBoolean done = new AtomicBoolean();
 
@@ -119,7 +112,7 @@ class JdbcPolicyStoreTest {
 
     @Test
     void shouldForgetWhatWasReleasedAndWhatIsADayOld() {
-        store.save("till", Policy.NONE.withMaxDay(100L));
+        store.save("till", TestPolicies.maxDay(100L));
         assertThat(count(store, "first", 100, 1000, 0)).isEqualTo(Counted.YES);
         assertThat(count(store, "second", 1, 1001, 0)).isEqualTo(Counted.BEYOND_THE_LIMIT);
 
@@ -133,7 +126,7 @@ class JdbcPolicyStoreTest {
 
     @Test
     void shouldCountWhatIsAskedForAgainOnceWhileAnyOfTheCallsMayStillPromiseIt() {
-        store.save("till", Policy.NONE.withMaxDay(100L));
+        store.save("till", TestPolicies.maxDay(100L));
         assertThat(count(store, "name", 60, 1000, 0)).isEqualTo(Counted.YES);
 
         assertThat(count(other, "name", 60, 1001, 0)).isEqualTo(Counted.YES);
@@ -147,7 +140,7 @@ class JdbcPolicyStoreTest {
 
     @Test
     void shouldCountTheLargestSumOfAName() {
-        store.save("till", Policy.NONE.withMaxDay(100L));
+        store.save("till", TestPolicies.maxDay(100L));
         count(store, "name", 60, 1000, 0);
 
         assertThat(count(store, "name", 101, 1001, 0)).isEqualTo(Counted.SMALLER_BEFORE);
@@ -166,8 +159,8 @@ class JdbcPolicyStoreTest {
         assertThat(other.find("till"))
                 .contains(Policy.NONE.withRecipients(Set.of(KEY)).withAssets(assets));
 
-        other.saveKeepingAssets("till", Policy.NONE.withMaxDay(1L));
-        assertThat(store.find("till")).contains(Policy.NONE.withMaxDay(1L).withAssets(assets));
+        other.saveKeepingAssets("till", TestPolicies.maxDay(1L));
+        assertThat(store.find("till")).contains(TestPolicies.maxDay(1L).withAssets(assets));
 
         other.save("till", Policy.NONE);
         assertThat(store.find("till")).contains(Policy.NONE);
@@ -175,7 +168,7 @@ class JdbcPolicyStoreTest {
 
     @Test
     void shouldCountCoinsAndEachAssetApartAndAllOrNone() {
-        store.save("till", Policy.NONE.withMaxDay(100L));
+        store.save("till", TestPolicies.maxDay(100L));
         List<Claim> first =
                 List.of(new Claim("a", null, 60, 100), new Claim("b", POINT, 60, 100), new Claim("c", YEN, 100, 100));
         assertThat(store.count("till", first, 1000, 0)).isEmpty();
@@ -194,7 +187,7 @@ class JdbcPolicyStoreTest {
 
     @Test
     void shouldAddUpTheDayAgainOnlyAfterAnOlderVersionHasCounted() {
-        store.save("till", Policy.NONE.withMaxDay(100L));
+        store.save("till", TestPolicies.maxDay(100L));
         store.count("till", List.of(new Claim("a", null, 10, 100), new Claim("b", POINT, 7, 100)), 1000, 0);
         home.execute("INSERT INTO policy_spend (id, wallet_id, at, cost, holders) VALUES ('old', 'till', 1001, 50, 1)");
         count(store, "c", 5, 1002, 0);
@@ -211,7 +204,7 @@ class JdbcPolicyStoreTest {
 
     @Test
     void shouldGiveConcurrentReadersTheSumsOfTheirOwnLimits() {
-        store.save("till", Policy.NONE.withMaxDay(100L));
+        store.save("till", TestPolicies.maxDay(100L));
         store.count("till", List.of(new Claim("a", null, 10, 100), new Claim("b", POINT, 7, 100)), 1000, 0);
 
         Set<List<Long>> sums = LongStream.range(0, 64)

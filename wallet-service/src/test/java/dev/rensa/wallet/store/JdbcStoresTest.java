@@ -40,7 +40,9 @@ import java.time.Clock;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
@@ -75,7 +77,7 @@ class JdbcStoresTest {
         there = home.open();
         new JdbcWalletStore(here)
                 .add(
-                        new Wallet(TILL, "till", 1, false, List.of(new Account(TILL, 0, KEY, 2, null))),
+                        new Wallet(TILL, "till", null, 1, false, List.of(new Account(TILL, 0, KEY, 2, null))),
                         Optional.of("sealed"));
     }
 
@@ -92,7 +94,7 @@ class JdbcStoresTest {
 
         assertThatThrownBy(() -> attempts.forEach(CompletableFuture::join))
                 .hasCauseInstanceOf(WalletExistsException.class);
-        assertThat(new JdbcWalletStore(here).list(WalletQuery.all(0, 10)))
+        assertThat(new JdbcWalletStore(here).list(new WalletQuery(List.of(), null, null, null, null, 0, 10)))
                 .extracting(Wallet::reference)
                 .containsExactly(null, "1234");
     }
@@ -193,7 +195,7 @@ class JdbcStoresTest {
 
     @Test
     void shouldPutOneRequestAsideOnceAndNoMoreThanTheLimit() throws Exception {
-        new JdbcPolicyStore(here).save("till", Policy.NONE.withApprovalAbove(0L));
+        new JdbcPolicyStore(here).save("till", new Policy(null, null, 0L, Set.of(), Map.of()));
         ApprovalStore first = new JdbcApprovalStore(here);
         ApprovalStore second = new JdbcApprovalStore(there);
         assertThat(atOnce(() -> first.add(approval("x", "same"), 0), () -> second.add(approval("y", "same"), 0)))
@@ -233,7 +235,11 @@ class JdbcStoresTest {
     }
 
     private static Vault vault(WalletDatabase database, Path file) throws IOException {
-        return Vault.open(new JdbcVaultStore(database), MasterSecret.ofFile(file), new SecureRandom());
+        return Vault.open(
+                new JdbcVaultStore(database),
+                Optional.of(MasterSecret.ofFile(file)),
+                new SecureRandom(),
+                Clock.systemUTC());
     }
 
     /** Fills a wallet's list in one write. */

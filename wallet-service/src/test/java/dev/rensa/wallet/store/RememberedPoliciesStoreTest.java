@@ -10,6 +10,7 @@ import dev.rensa.wallet.key.Wallet;
 import dev.rensa.wallet.key.WalletId;
 import dev.rensa.wallet.policy.Policy;
 import dev.rensa.wallet.policy.RememberedPolicies;
+import dev.rensa.wallet.policy.TestPolicies;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -22,8 +23,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** Policies in memory beside a database of their own, where an order and its line in the log are written together. */
 class RememberedPoliciesStoreTest {
 
-    private static final Policy FORMER = Policy.NONE.withMaxTransfer(1000L);
-    private static final Policy STRICT = Policy.NONE.withMaxTransfer(1L);
+    private static final Policy FORMER = TestPolicies.maxTransfer(1000L);
+    private static final Policy STRICT = TestPolicies.maxTransfer(1L);
 
     @TempDir
     private Path directory;
@@ -37,7 +38,9 @@ class RememberedPoliciesStoreTest {
         WalletId id = new WalletId("till");
         PublicKey key = PublicKey.fromHex("11".repeat(32));
         new JdbcWalletStore(database)
-                .add(new Wallet(id, "till", 0, true, List.of(new Account(id, 0, key, 0, null))), Optional.empty());
+                .add(
+                        new Wallet(id, "till", null, 0, true, List.of(new Account(id, 0, key, 0, null))),
+                        Optional.empty());
         policies = new RememberedPolicies(new JdbcPolicyStore(database), database::afterTransaction);
         policies.save("till", FORMER);
     }

@@ -23,7 +23,8 @@ class SqlTest {
 
         assertThat(failure).isInstanceOf(DatabaseException.class);
         assertThat(Throwables.getStackTrace(failure)).contains("UNIQUE").doesNotContain("top secret");
-        assertThat(new JdbcWalletStore(database).list(WalletQuery.all(0, 1))).isEmpty();
+        assertThat(new JdbcWalletStore(database).list(new WalletQuery(List.of(), null, null, null, null, 0, 1)))
+                .isEmpty();
     }
 
     @Test

@@ -55,7 +55,7 @@ class TransferBatchTest {
         database = database(directory).open();
         new JdbcWalletStore(database)
                 .add(
-                        new Wallet(TILL, "till", 1, false, List.of(new Account(TILL, 0, KEY, 2, null))),
+                        new Wallet(TILL, "till", null, 1, false, List.of(new Account(TILL, 0, KEY, 2, null))),
                         Optional.of("sealed"));
         new JdbcLeaseStore(database).join(REPLICA, Duration.ofMinutes(10));
         store = new JdbcTransferStore(database);

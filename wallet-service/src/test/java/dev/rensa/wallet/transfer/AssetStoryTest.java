@@ -36,8 +36,8 @@ import dev.rensa.wallet.key.Account;
 import dev.rensa.wallet.key.WalletId;
 import dev.rensa.wallet.listing.PaymentFilter;
 import dev.rensa.wallet.problem.WalletProblem;
+import dev.rensa.wallet.received.ReceivedStore;
 import dev.rensa.wallet.store.JdbcPaymentLists;
-import dev.rensa.wallet.store.JdbcReceivedStore;
 import dev.rensa.wallet.store.JdbcValidityStore;
 import dev.rensa.wallet.transfer.writer.WriterReplies;
 import java.io.IOException;
@@ -306,7 +306,7 @@ class AssetStoryTest {
         issuer.issue(SHOP, 9, Day.NEVER);
         Hash id = ReceivedAssets.idOf(chain.tip().transactions().getFirst().id(), SHOP);
         wallet.round();
-        JdbcReceivedStore received = new JdbcReceivedStore(wallet.database());
+        ReceivedStore received = new ReceivedStore(wallet.database());
         WalletId watching = wallet.wallets().watch("shop", List.of(SHOP)).id();
 
         received.requestSearch(chain.network());

@@ -28,7 +28,6 @@ import dev.rensa.wallet.shop.sale.RefundStore.Addition;
 import dev.rensa.wallet.shop.sale.RefundStore.Holding;
 import dev.rensa.wallet.shop.sale.SaleRefund.Rest;
 import dev.rensa.wallet.transfer.ChainStore;
-import dev.rensa.wallet.transfer.FollowedBlock;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferId;
 import dev.rensa.wallet.transfer.TransferRefusedException;
@@ -363,10 +362,7 @@ public final class LedgerRefunds {
 
     /** The height of the last block that the database has. */
     long followedHeight(BlockHash network) {
-        return chainStore
-                .followedUpTo(network, Long.MAX_VALUE)
-                .map(FollowedBlock::height)
-                .orElse(0L);
+        return chainStore.followedHeight(network);
     }
 
     /** Refuses while the issuer has transactions that the wallet has not read. */

@@ -1,10 +1,10 @@
 package dev.rensa.wallet.shop.store;
 
-import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.service.database.Database;
 import dev.rensa.service.database.Lookup;
 import dev.rensa.service.database.Sql;
 import dev.rensa.wallet.key.Account;
+import dev.rensa.wallet.key.AccountRows;
 import dev.rensa.wallet.key.WalletId;
 import dev.rensa.wallet.shop.card.Card;
 import dev.rensa.wallet.shop.card.CardStore;
@@ -21,7 +21,7 @@ public final class JdbcCardStore implements CardStore {
     private static final String SELECT = "SELECT hash, id, wallet_id, created_at, revoked_at FROM card";
     private static final String REVOKE = "UPDATE card SET revoked_at = ? WHERE wallet_id = ? AND revoked_at IS NULL";
 
-    private static final String HOLDERS = "SELECT hash, account.wallet_id, public_key,"
+    private static final String HOLDERS = "SELECT hash, account.wallet_id, account_index, public_key,"
             + " account.created_at, label FROM card JOIN account ON account.wallet_id = card.wallet_id"
             + " AND account_index = 0 AND revoked_at IS NULL";
 
@@ -31,7 +31,7 @@ public final class JdbcCardStore implements CardStore {
 
     public JdbcCardStore(Database database) {
         this.database = database;
-        this.holders = new Lookup<>(database, HOLDERS, "hash", JdbcCardStore::readHolder);
+        this.holders = new Lookup<>(database, HOLDERS, "hash", AccountRows::read);
         this.byHash = new Lookup<>(database, SELECT, "hash", JdbcCardStore::read);
     }
 
@@ -114,14 +114,5 @@ public final class JdbcCardStore implements CardStore {
                 new WalletId(row.getString("wallet_id")),
                 row.getLong("created_at"),
                 Sql.nullableLong(row, "revoked_at"));
-    }
-
-    private static Account readHolder(ResultSet row) throws SQLException {
-        return new Account(
-                new WalletId(row.getString("wallet_id")),
-                0,
-                PublicKey.fromHex(row.getString("public_key")),
-                row.getLong("created_at"),
-                row.getString("label"));
     }
 }

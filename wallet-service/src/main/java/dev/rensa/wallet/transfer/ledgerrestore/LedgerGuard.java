@@ -37,7 +37,9 @@ public final class LedgerGuard implements LedgerCheck {
     boolean protects(Network network) {
         return !network.development()
                 && chainStore
-                        .paymentBlockUpTo(network.hash(), tipHeight(network) - network.confirmations(confirmations) + 1)
+                        .paymentBlockUpTo(
+                                network.hash(),
+                                chainStore.followedHeight(network.hash()) - network.confirmations(confirmations) + 1)
                         .filter(block -> block.height() > 0)
                         .isPresent();
     }
@@ -62,7 +64,7 @@ public final class LedgerGuard implements LedgerCheck {
         boolean differs = false;
         boolean hasDeleted = false;
         long low = 0;
-        long high = Math.min(nodeHeight, tipHeight(network));
+        long high = Math.min(nodeHeight, chainStore.followedHeight(network.hash()));
         for (long asked = high; low < high; asked = low + (high - low + 1) / 2) {
             FollowedBlock known = knownUpTo(network.hash(), asked);
             if (known.height() <= low) {
@@ -98,13 +100,6 @@ public final class LedgerGuard implements LedgerCheck {
                     String sender = new Address(network.addressPrefix(), used.getKey()).toString();
                     return node.account(sender).nextNonce() > used.getValue();
                 });
-    }
-
-    private long tipHeight(Network network) {
-        return chainStore
-                .followedUpTo(network.hash(), Long.MAX_VALUE)
-                .map(FollowedBlock::height)
-                .orElse(0L);
     }
 
     /** The wallet keeps only the first and the latest blocks. Stored payments name some blocks in between. */

@@ -27,6 +27,7 @@ import dev.rensa.wallet.fixture.TestClock;
 import dev.rensa.wallet.key.WalletId;
 import dev.rensa.wallet.node.Nodes;
 import dev.rensa.wallet.node.NodesPolicy;
+import dev.rensa.wallet.node.OwnNodes;
 import dev.rensa.wallet.transfer.FollowedBlock;
 import dev.rensa.wallet.transfer.Order;
 import dev.rensa.wallet.transfer.Transfer;
@@ -102,7 +103,8 @@ class TransferPresenterTest {
     }
 
     private ObjectNode view(String kind, Order order, Transaction signed, List<Obstacle> obstacles) throws IOException {
-        Nodes nodes = new Nodes(List.of(new FakeNode("a", chain)), new NodesPolicy(false, null), new TestClock());
+        Nodes nodes = new Nodes(
+                List.of(new FakeNode("a", chain)), new NodesPolicy(false, null, OwnNodes.FIRST), new TestClock());
         nodes.refresh();
         Transfer transfer = new Transfer(
                 ID,

@@ -19,6 +19,7 @@ import dev.rensa.wallet.fixture.TestDatabase;
 import dev.rensa.wallet.fixture.WalletBench;
 import dev.rensa.wallet.key.Account;
 import dev.rensa.wallet.node.NodesPolicy;
+import dev.rensa.wallet.node.OwnNodes;
 import dev.rensa.wallet.shop.card.CardCode;
 import dev.rensa.wallet.shop.sale.totals.TillDay;
 import dev.rensa.wallet.transfer.TransferRefusedException;
@@ -151,7 +152,7 @@ final class Cafe implements AutoCloseable {
                 List.of(shop.node),
                 store -> store,
                 Clock.systemUTC(),
-                new NodesPolicy(false, null),
+                new NodesPolicy(false, null, OwnNodes.FIRST),
                 Patience.BOUND);
         shop = new ShopBench(shop.node, wallet, new TestClock());
         shop.recover();

@@ -13,6 +13,7 @@ import dev.rensa.wallet.node.Assets;
 import dev.rensa.wallet.node.Fees;
 import dev.rensa.wallet.node.Nodes;
 import dev.rensa.wallet.node.NodesPolicy;
+import dev.rensa.wallet.node.OwnNodes;
 import dev.rensa.wallet.store.JdbcWalletStore;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -111,7 +112,8 @@ class SaleCallsTest {
     @Test
     void shouldFindANewSymbolBeforeItsBlockIsFollowed() {
         FakeChain chain = FakeChain.development();
-        Nodes nodes = new Nodes(List.of(new FakeNode("b", chain)), new NodesPolicy(false, null), Clock.systemUTC());
+        Nodes nodes = new Nodes(
+                List.of(new FakeNode("b", chain)), new NodesPolicy(false, null, OwnNodes.FIRST), Clock.systemUTC());
         nodes.refresh();
         Assets assets = new Assets(nodes);
         assertThat(assets.definition("POINT")).isEmpty();

@@ -11,6 +11,7 @@ import dev.rensa.wallet.fixture.WalletBench;
 import dev.rensa.wallet.key.Account;
 import dev.rensa.wallet.node.Assets;
 import dev.rensa.wallet.policy.Policy;
+import dev.rensa.wallet.policy.TestPolicies;
 import dev.rensa.wallet.shop.card.CardCode;
 import dev.rensa.wallet.shop.card.CardSecret;
 import dev.rensa.wallet.shop.customer.BusinessWallets;
@@ -103,7 +104,7 @@ class SaleStoryTest {
         BiFunction<Long, Long, Runnable> first =
                 (spent, earned) -> () -> cafe.shop.sales.charge(cafe.request(small, "1", spent, earned));
         JdbcPolicyStore policies = new JdbcPolicyStore(cafe.shop.wallet.database());
-        policies.save(cafe.issuer.wallet().value(), Policy.NONE.withMaxDay(1));
+        policies.save(cafe.issuer.wallet().value(), TestPolicies.maxDay(1));
         assertRefused("asset-not-allowed", first.apply(1L, 1L));
         policies.save(cafe.issuer.wallet().value(), Policy.NONE);
         assertRefused("insufficient-funds", first.apply(501L, 10L));

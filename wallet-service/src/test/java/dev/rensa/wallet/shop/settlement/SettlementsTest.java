@@ -21,7 +21,6 @@ import dev.rensa.wallet.key.Account;
 import dev.rensa.wallet.node.Assets;
 import dev.rensa.wallet.received.ReceivedStore;
 import dev.rensa.wallet.store.JdbcPaymentLists;
-import dev.rensa.wallet.store.JdbcReceivedStore;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -51,7 +50,7 @@ class SettlementsTest {
     @BeforeEach
     void open(@TempDir Path directory) {
         bench = new WalletBench(database(directory), directory, chain, List.of(node));
-        received = new JdbcReceivedStore(bench.database());
+        received = new ReceivedStore(bench.database());
         issuer.moveClockPast(issuer.day(0));
         issuer.issue(PAYER, 10_000, Day.NEVER);
         readAll();

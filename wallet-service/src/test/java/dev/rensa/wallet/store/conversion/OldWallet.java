@@ -26,6 +26,7 @@ import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.zip.GZIPInputStream;
 import javax.sql.DataSource;
 import org.flywaydb.core.Flyway;
@@ -87,7 +88,7 @@ final class OldWallet {
                 MasterSecret.ofFile(Files.writeString(folder.resolve("secret"), "0123456789abcdef".repeat(2)));
         return new Backups(
                 new JdbcArchive(database, () -> null),
-                Vault.open(new JdbcVaultStore(database), secret, random),
+                Vault.open(new JdbcVaultStore(database), Optional.of(secret), random, Clock.systemUTC()),
                 random,
                 RESTORED_AT);
     }

@@ -20,9 +20,10 @@ import dev.rensa.wallet.key.Account;
 import dev.rensa.wallet.node.Node;
 import dev.rensa.wallet.node.NodeState;
 import dev.rensa.wallet.node.NodesPolicy;
+import dev.rensa.wallet.node.OwnNodes;
+import dev.rensa.wallet.received.ReceivedStore;
 import dev.rensa.wallet.received.SearchProgress;
 import dev.rensa.wallet.store.JdbcLedgerStore;
-import dev.rensa.wallet.store.JdbcReceivedStore;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferState;
 import dev.rensa.wallet.transfer.tracking.Tracker;
@@ -272,7 +273,7 @@ class SecondLedgerTest {
         assertThat(tracker().problem()).isEmpty();
 
         wallet.close();
-        NodesPolicy pinned = new NodesPolicy(false, other.network());
+        NodesPolicy pinned = new NodesPolicy(false, other.network(), OwnNodes.FIRST);
         wallet = new WalletBench(database, directory, other, List.of(foreign), it -> it, Clock.systemUTC(), pinned);
         Transfer moved = wallet.pay(cafe, customer, 3, "moved").join().transfer();
         wallet.runUntil(() -> wallet.isIn(moved, TransferState.FINAL));
@@ -313,7 +314,7 @@ class SecondLedgerTest {
         assertThat(open).extracting(each -> wallet.current(each).reasonCode()).containsOnly("history-missing");
         give(2);
         SearchProgress search =
-                new JdbcReceivedStore(wallet.database()).search(chain.network()).orElseThrow();
+                new ReceivedStore(wallet.database()).search(chain.network()).orElseThrow();
         assertThat(search.lastUnreadable(wallet.nodes().missingUpTo())).isEqualTo(lastDeleted);
 
         restart(node, new FakeNode("full", chain));

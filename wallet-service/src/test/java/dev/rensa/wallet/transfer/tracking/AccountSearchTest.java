@@ -12,7 +12,6 @@ import dev.rensa.wallet.fixture.WalletBench;
 import dev.rensa.wallet.key.Account;
 import dev.rensa.wallet.key.WalletId;
 import dev.rensa.wallet.received.ReceivedStore;
-import dev.rensa.wallet.store.JdbcReceivedStore;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -36,7 +35,7 @@ class AccountSearchTest {
                 PrivateKey late = AccountPath.derive(words.toSeed(""), 30)) {
             chain.fund(early.publicKey(), 50);
             chain.fund(late.publicKey(), 50);
-            ReceivedStore store = new JdbcReceivedStore(bench.database());
+            ReceivedStore store = new ReceivedStore(bench.database());
             WalletId wallet = bench.wallets().importMnemonic("again", words).id();
             store.requestAccountSearch(wallet);
             AccountSearch search = new AccountSearch(bench.wallets(), store, bench.nodes(), Progress.monotonic());

@@ -11,7 +11,7 @@ import dev.rensa.wallet.fixture.FakeChain;
 import dev.rensa.wallet.fixture.FakeNode;
 import dev.rensa.wallet.fixture.WalletBench;
 import dev.rensa.wallet.key.Account;
-import dev.rensa.wallet.store.JdbcReceivedStore;
+import dev.rensa.wallet.received.ReceivedStore;
 import dev.rensa.wallet.transfer.Acceptance;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferState;
@@ -63,7 +63,7 @@ class RobustnessTest {
     @Test
     void shouldLookAfterPaymentsWhenAnOlderBlockCannotBeLookedThrough() {
         try (WalletBench bench = new WalletBench(directory, chain, List.of(node))) {
-            JdbcReceivedStore received = new JdbcReceivedStore(bench.database());
+            ReceivedStore received = new ReceivedStore(bench.database());
             chain.mine(5);
             bench.round();
             Transfer transfer =

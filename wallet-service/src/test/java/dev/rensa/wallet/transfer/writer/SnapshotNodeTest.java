@@ -10,7 +10,7 @@ import dev.rensa.wallet.fixture.WalletBench;
 import dev.rensa.wallet.key.Account;
 import dev.rensa.wallet.key.WalletId;
 import dev.rensa.wallet.received.ReceivedPayment;
-import dev.rensa.wallet.store.JdbcReceivedStore;
+import dev.rensa.wallet.received.ReceivedStore;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferEvent;
 import dev.rensa.wallet.transfer.TransferState;
@@ -225,8 +225,8 @@ public class SnapshotNodeTest {
         }
     }
 
-    private JdbcReceivedStore store() {
-        return new JdbcReceivedStore(bench.database());
+    private ReceivedStore store() {
+        return new ReceivedStore(bench.database());
     }
 
     private List<Long> amounts(WalletId wallet) {

@@ -28,7 +28,6 @@ import dev.rensa.wallet.shop.sale.restore.SaleEvidence.Signed;
 import dev.rensa.wallet.shop.sale.restore.SaleEvidence.Trace;
 import dev.rensa.wallet.transfer.ChainStore;
 import dev.rensa.wallet.transfer.Companion;
-import dev.rensa.wallet.transfer.FollowedBlock;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferId;
 import dev.rensa.wallet.transfer.TransferRefusedException;
@@ -226,10 +225,7 @@ public final class SaleRebuilder {
     /** Empty if the ledger has lost the transaction since, or if all nodes have deleted its block. */
     private Optional<Long> blockMillis(BlockHash network, Signed signed) {
         CanonicalChain chain = nodes.chain().orElseThrow(SaleRebuilder::lacksBlock);
-        long followed = chainStore
-                .followedUpTo(network, Long.MAX_VALUE)
-                .map(FollowedBlock::height)
-                .orElse(0L);
+        long followed = chainStore.followedHeight(network);
         if (chain.status().height() < followed) {
             throw lacksBlock();
         }

@@ -24,9 +24,9 @@ import dev.rensa.wallet.payment.Deadlines;
 import dev.rensa.wallet.payment.PayoutSubmitter.PreparedPayout;
 import dev.rensa.wallet.payment.PreparedTransfer;
 import dev.rensa.wallet.payment.RefundPreparer;
+import dev.rensa.wallet.received.ReceivedStore;
 import dev.rensa.wallet.store.JdbcChainStore;
 import dev.rensa.wallet.store.JdbcPayoutStore;
-import dev.rensa.wallet.store.JdbcReceivedStore;
 import dev.rensa.wallet.store.JdbcValidityStore;
 import dev.rensa.wallet.store.JdbcWalletStore;
 import dev.rensa.wallet.transfer.Transfer;
@@ -89,7 +89,7 @@ final class PaymentCalls {
     /** Leaves out the search for further accounts, which derives a thousand keys. */
     void importWords(String label, Mnemonic words) {
         wallet.wallets().importMnemonic(label, words);
-        new JdbcReceivedStore(wallet.database()).requestSearch(network);
+        new ReceivedStore(wallet.database()).requestSearch(network);
     }
 
     private PreparedTransfer transfer(Payment payment, AssetDefinition points) {

@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.security.NoSuchAlgorithmException;
 import java.security.SecureRandom;
 import java.time.Clock;
+import java.util.Optional;
 
 /** Makes all keys of a seed the same in each play. They decide the order of the transactions in a block. */
 final class SeededKeys {
@@ -42,7 +43,8 @@ final class SeededKeys {
     void createVault(WalletDatabase database) {
         try {
             Path secret = Files.writeString(directory.resolve("secret"), "5e".repeat(16));
-            Vault.open(new JdbcVaultStore(database), MasterSecret.ofFile(secret), random);
+            Vault.open(
+                    new JdbcVaultStore(database), Optional.of(MasterSecret.ofFile(secret)), random, Clock.systemUTC());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
