@@ -145,6 +145,10 @@ class LateAnswerTest {
                 0,
                 1,
                 List.of(new BatchView.RejectedView(
-                        0, transactions.getFirst().id().toHex(), RejectionReason.MEMPOOL_FULL.code(), "it is full")));
+                        0,
+                        transactions.getFirst().id().toHex(),
+                        RejectionReason.MEMPOOL_FULL.code(),
+                        "it is full",
+                        null)));
     }
 }

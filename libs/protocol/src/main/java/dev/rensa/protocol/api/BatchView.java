@@ -30,10 +30,6 @@ public record BatchView(int accepted, int rejected, List<RejectedView> rejection
             String detail,
             @Nullable Integer operation) {
 
-        public RejectedView(int index, @Nullable String id, String code, String detail) {
-            this(index, id, code, detail, null);
-        }
-
         public static RejectedView of(int index, @Nullable String id, Rejection rejection) {
             return new RejectedView(index, id, rejection.reason().code(), rejection.detail(), rejection.operation());
         }

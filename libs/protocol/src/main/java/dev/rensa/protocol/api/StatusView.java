@@ -60,71 +60,6 @@ public record StatusView(
         @Nullable MembershipView membership,
         @Nullable List<StalledTaskView> stalledTasks) {
 
-    /** The status of a node without a list of members. */
-    public StatusView(
-            String nodeKey,
-            String name,
-            String version,
-            String network,
-            String networkHash,
-            String networkId,
-            String addressPrefix,
-            String coinSymbol,
-            boolean development,
-            boolean lab,
-            long height,
-            String tip,
-            long tipTimestampMillis,
-            String work,
-            boolean ready,
-            SyncView sync,
-            SnapshotView snapshot,
-            int peers,
-            int mempoolTransactions,
-            long mempoolBytes,
-            MiningView mining,
-            long startedAtMillis,
-            long timeMillis,
-            @Nullable ClockView clock,
-            @Nullable String consensus,
-            @Nullable Long finalHeight,
-            @Nullable String role,
-            @Nullable LedgerView ledger,
-            @Nullable StandstillView standstill) {
-        this(
-                nodeKey,
-                name,
-                version,
-                network,
-                networkHash,
-                networkId,
-                addressPrefix,
-                coinSymbol,
-                development,
-                lab,
-                height,
-                tip,
-                tipTimestampMillis,
-                work,
-                ready,
-                sync,
-                snapshot,
-                peers,
-                mempoolTransactions,
-                mempoolBytes,
-                mining,
-                startedAtMillis,
-                timeMillis,
-                clock,
-                consensus,
-                finalHeight,
-                role,
-                ledger,
-                standstill,
-                null,
-                null);
-    }
-
     /** Consensus by proof of work. */
     public static final String WORK = "work";
 
@@ -140,13 +75,7 @@ public record StatusView(
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record LedgerView(
-            int rules, long timeMillis, @Nullable Integer neededRules) {
-
-        /** The ledger of a node that follows the network. */
-        public LedgerView(int rules, long timeMillis) {
-            this(rules, timeMillis, null);
-        }
-    }
+            int rules, long timeMillis, @Nullable Integer neededRules) {}
 
     /**
      * The progress of synchronisation.

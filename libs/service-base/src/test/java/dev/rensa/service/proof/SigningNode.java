@@ -209,6 +209,8 @@ final class SigningNode implements ProofSource {
                 null,
                 null,
                 null,
+                null,
+                null,
                 null);
     }
 

@@ -336,7 +336,7 @@ class LyingNodeTest {
     void shouldEndNoPaymentOnTheWordOfItsOnlyNode(String claim) {
         start(List.of(liar));
         lie = (_, answer) -> answer instanceof BatchView && claim.equals("refused")
-                ? new BatchView(0, 1, List.of(new BatchView.RejectedView(0, "", "invalid-signature", "no")))
+                ? new BatchView(0, 1, List.of(new BatchView.RejectedView(0, "", "invalid-signature", "no", null)))
                 : answer;
         List<Transfer> transfers = submitted(0);
         if (!claim.equals("refused")) {
