@@ -3,9 +3,4 @@ package dev.rensa.wallet.key;
 import org.jspecify.annotations.Nullable;
 
 /** What a client calls a new wallet. See {@link Wallet} for both parts. */
-public record WalletName(String label, @Nullable String reference) {
-
-    static WalletName of(String label) {
-        return new WalletName(label, null);
-    }
-}
+public record WalletName(String label, @Nullable String reference) {}

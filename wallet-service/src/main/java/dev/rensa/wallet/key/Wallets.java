@@ -23,8 +23,6 @@ public final class Wallets {
     /** Maximum number of cached paying wallets. With 1,000 accounts each they use about 40 MiB. */
     private static final int MAX_PAYERS = 256;
 
-    private static final WriteScope NO_SCOPE = (wallet, store) -> store.run();
-
     private final WalletStore store;
     private final Vault vault;
     private final SecureRandom random;
@@ -41,11 +39,6 @@ public final class Wallets {
         this.random = random;
         this.clock = clock;
         this.keys = new SigningKeys(store, vault, this::secret);
-    }
-
-    /** A wallet with a fresh mnemonic of 12 words and no passphrase, which the caller shows once and closes. */
-    public Created create(String label) {
-        return create(WalletName.of(label), 12, new char[0], NO_SCOPE);
     }
 
     /**
@@ -68,15 +61,6 @@ public final class Wallets {
             mnemonic.close();
             throw e;
         }
-    }
-
-    /**
-     * A wallet with a mnemonic that exists already.
-     *
-     * @throws WalletExistsException if a wallet holds it
-     */
-    public Wallet importMnemonic(String label, Mnemonic mnemonic) {
-        return importMnemonic(WalletName.of(label), mnemonic, new char[0], NO_SCOPE);
     }
 
     /**
@@ -140,10 +124,6 @@ public final class Wallets {
      * @param keys 1 to {@link Wallet#MAX_ACCOUNTS}, all different
      * @throws WalletExistsException if a wallet holds one of them
      */
-    public Wallet watch(String label, List<PublicKey> keys) {
-        return watch(WalletName.of(label), keys, NO_SCOPE);
-    }
-
     public synchronized Wallet watch(WalletName name, List<PublicKey> keys, WriteScope scope) {
         keys.forEach(this::requireUnheld);
         WalletId id = new WalletId(UUID.randomUUID().toString());
@@ -162,7 +142,9 @@ public final class Wallets {
         try (WalletSecret secret = new WalletSecret(copy(mnemonic), new char[0]);
                 PrivateKey first = AccountKeys.derive(secret, 0)) {
             Optional<Wallet> known = store.payerOf(first.publicKey()).flatMap(store::find);
-            return known.isPresent() ? known.get() : add(id, WalletName.of(label), secret, NO_SCOPE);
+            return known.isPresent()
+                    ? known.get()
+                    : add(id, new WalletName(label, null), secret, (_, write) -> write.run());
         }
     }
 

@@ -67,10 +67,6 @@ public final class Nodes {
                 .withFixedAddresses();
     }
 
-    public Nodes(List<Node> nodes, NodesPolicy policy, Clock clock) {
-        this(() -> nodes, policy, clock);
-    }
-
     /**
      * Tracks a changing set of nodes.
      *

@@ -37,6 +37,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Writes the effects of new blocks, and reads what the tables say about blocks, nonces and refunds. */
@@ -45,6 +46,9 @@ public final class JdbcChainStore implements ChainStore {
 
     /** The columns that {@link #readDivergence} reads. */
     static final String SELECT_DIVERGENCE = "SELECT seq, network, at, type, height, block, detail FROM divergence";
+
+    /** Each sender of the latest transfers costs one request to a node. */
+    private static final int MAX_LATEST_NONCES = 8;
 
     private final WalletDatabase database;
     private final SentPayments sent;
@@ -105,7 +109,10 @@ public final class JdbcChainStore implements ChainStore {
 
     @Override
     public long nonceAfterFinal(BlockHash network, PublicKey sender) {
-        return sent.nonceAfterFinal(network, sender);
+        return database.number(
+                "SELECT nonce + 1 FROM sent" + SentPayments.FINAL + " AND sender = ? ORDER BY nonce DESC LIMIT 1",
+                network,
+                sender);
     }
 
     @Override
@@ -219,7 +226,15 @@ public final class JdbcChainStore implements ChainStore {
 
     @Override
     public Map<PublicKey, Long> latestNonces(BlockHash network, long height) {
-        return sent.latestNonces(network, height);
+        return database
+                .query(
+                        "SELECT sender, nonce FROM sent" + SentPayments.FINAL
+                                + " AND height <= ? ORDER BY height DESC LIMIT " + MAX_LATEST_NONCES,
+                        row -> Map.entry(PublicKey.of(row.getBytes(1)), row.getLong(2)),
+                        network,
+                        height)
+                .stream()
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue, Math::max));
     }
 
     static DivergenceNotice readDivergence(ResultSet row) throws SQLException {

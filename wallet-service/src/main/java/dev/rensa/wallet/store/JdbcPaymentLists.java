@@ -4,25 +4,33 @@ import dev.rensa.protocol.asset.AssetId;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.Hash;
 import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.protocol.transaction.AssetOperation;
 import dev.rensa.service.database.Database;
 import dev.rensa.wallet.key.WalletId;
 import dev.rensa.wallet.listing.PaymentFilter;
 import dev.rensa.wallet.listing.PaymentLists;
 import dev.rensa.wallet.received.ReceivedPayment;
 import dev.rensa.wallet.store.record.ReceivedRows;
+import dev.rensa.wallet.store.record.TransferFlag;
+import dev.rensa.wallet.store.record.TransferRows;
 import dev.rensa.wallet.store.search.IndexReader;
 import dev.rensa.wallet.store.search.ReceivedSearch;
 import dev.rensa.wallet.store.search.TransferSearch;
+import dev.rensa.wallet.transfer.Order;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferId;
 import jakarta.inject.Singleton;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The lists of sent and received payments. */
 @Singleton
 public final class JdbcPaymentLists implements PaymentLists {
+
+    /** Limits the rows that the search for assets reads. */
+    private static final int MAX_TRANSFERS = 1_000;
 
     private final SentPayments sent;
     private final Database database;
@@ -58,6 +66,28 @@ public final class JdbcPaymentLists implements PaymentLists {
 
     @Override
     public List<AssetId> usedAssets(BlockHash network, WalletId wallet, int limit) {
-        return sent.usedAssets(network, wallet, limit);
+        record Use(TransferId transfer, AssetId first, boolean hasMore) {}
+        return database
+                .query(
+                        "SELECT id, asset, " + TransferFlag.SEVERAL_ASSETS.isSetSql() + " FROM sent"
+                                + SentPayments.OF_NETWORK
+                                + " AND wallet_id = ? AND kind = ? AND length(asset) > 1 ORDER BY id DESC LIMIT "
+                                + MAX_TRANSFERS,
+                        row -> new Use(
+                                TransferRows.id(row.getBytes(1)), AssetId.of(row.getBytes(2)), row.getBoolean(3)),
+                        network,
+                        wallet.value(),
+                        Transfer.ASSETS)
+                .stream()
+                .flatMap(use -> use.hasMore() ? assetsOf(use.transfer()) : Stream.of(use.first()))
+                .distinct()
+                .limit(limit)
+                .toList();
+    }
+
+    private Stream<AssetId> assetsOf(TransferId id) {
+        return sent.find(id).stream()
+                .flatMap(transfer -> ((Order.Assets) transfer.order()).operations().requested().stream())
+                .map(AssetOperation::asset);
     }
 }

@@ -23,6 +23,8 @@ import dev.rensa.wallet.transfer.Transition;
 import jakarta.inject.Singleton;
 import java.math.BigInteger;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -227,17 +229,40 @@ public final class JdbcTransferStore implements TransferStore {
 
     @Override
     public Optional<Transfer> lastFinal(BlockHash network, PublicKey sender, long belowNonce) {
-        return sent.lastFinal(network, sender, belowNonce);
+        return sent
+                .withFormer(
+                        SentPayments.FINAL + " AND sender = ? AND nonce < ? ORDER BY nonce DESC LIMIT 1",
+                        network,
+                        sender,
+                        belowNonce)
+                .stream()
+                .findFirst();
     }
 
     @Override
     public Map<PublicKey, FollowedBlock> lastFinalBlocks(BlockHash network, List<PublicKey> senders) {
-        return sent.lastFinalBlocks(network, senders);
+        Map<PublicKey, FollowedBlock> blocks = new HashMap<>();
+        for (List<PublicKey> chunk : Sql.chunks(senders)) {
+            database.queryWithFreshPlan(
+                            "SELECT height, block, sender FROM sent WHERE id IN (SELECT (SELECT id FROM sent"
+                                    + SentPayments.FINAL
+                                    + " AND sender = wanted.column1 ORDER BY nonce DESC LIMIT 1) FROM (VALUES (?)"
+                                    + ", (?)".repeat(chunk.size() - 1) + ") AS wanted)",
+                            row -> Map.entry(PublicKey.of(row.getBytes(3)), FollowedBlockRows.ofPayment(row)),
+                            network,
+                            chunk)
+                    .forEach(each -> blocks.put(each.getKey(), each.getValue()));
+        }
+        return blocks;
     }
 
     @Override
     public List<Transfer> finalAbove(BlockHash network, long height) {
-        return sent.finalAbove(network, height);
+        return sent
+                .withFormer(SentPayments.OF_NETWORK + " AND state = 'final' AND height > ?", network, height)
+                .stream()
+                .sorted(Comparator.comparing(Transfer::id))
+                .toList();
     }
 
     @Override

@@ -1,38 +1,25 @@
 package dev.rensa.wallet.store;
 
-import dev.rensa.protocol.asset.AssetId;
 import dev.rensa.protocol.crypto.BlockHash;
-import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.crypto.TransactionId;
-import dev.rensa.protocol.transaction.AssetOperation;
 import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.service.database.Database;
 import dev.rensa.service.database.Dialect;
 import dev.rensa.service.database.Lookup;
 import dev.rensa.service.database.Sql;
-import dev.rensa.wallet.key.WalletId;
 import dev.rensa.wallet.store.record.NetworkNumbers;
 import dev.rensa.wallet.store.record.StoredTransfer;
-import dev.rensa.wallet.store.record.TransferFlag;
 import dev.rensa.wallet.store.record.TransferRows;
-import dev.rensa.wallet.transfer.FollowedBlock;
-import dev.rensa.wallet.transfer.Order;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferEvent;
 import dev.rensa.wallet.transfer.TransferId;
 import dev.rensa.wallet.transfer.TransferStore.RequestKey;
 import java.util.ArrayList;
-import java.util.Collection;
-import java.util.Comparator;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** The queries for transfers that several stores share, and those by key and by nonce. Thread-safe. */
 final class SentPayments {
@@ -40,7 +27,7 @@ final class SentPayments {
     static final String OF_NETWORK = " WHERE " + NetworkNumbers.MATCHES;
 
     /** The same for the final transfers of the current chain. */
-    private static final String FINAL = OF_NETWORK + " AND state = 'final' AND chain = 0";
+    static final String FINAL = OF_NETWORK + " AND state = 'final' AND chain = 0";
 
     /**
      * Reads the first index entry at or after each key. With an equality condition and no statistics on a new wallet,
@@ -59,12 +46,6 @@ final class SentPayments {
             "SELECT former.transaction_id FROM replaced_transaction AS former CROSS JOIN sent" + OF_NETWORK
                     + " AND id = transfer_id AND former.transaction_id IN ",
             "SELECT transaction_id FROM sent" + OF_NETWORK + " AND " + TransferRows.UNPAID + " AND transaction_id IN ");
-
-    /** Limits the rows that the search for assets reads. */
-    private static final int MAX_TRANSFERS = 1_000;
-
-    /** Each sender of these transfers costs one request to a node. */
-    private static final int MAX_LATEST_NONCES = 8;
 
     private final Database database;
     private final Lookup<StoredTransfer> stored;
@@ -125,78 +106,6 @@ final class SentPayments {
         });
     }
 
-    Optional<Transfer> lastFinal(BlockHash network, PublicKey sender, long belowNonce) {
-        return withFormer(
-                        FINAL + " AND sender = ? AND nonce < ? ORDER BY nonce DESC LIMIT 1",
-                        network,
-                        sender,
-                        belowNonce)
-                .stream()
-                .findFirst();
-    }
-
-    Map<PublicKey, FollowedBlock> lastFinalBlocks(BlockHash network, List<PublicKey> senders) {
-        Map<PublicKey, FollowedBlock> blocks = new HashMap<>();
-        for (List<PublicKey> chunk : Sql.chunks(senders)) {
-            database.queryWithFreshPlan(
-                            "SELECT height, block, sender FROM sent WHERE id IN (SELECT (SELECT id FROM sent" + FINAL
-                                    + " AND sender = wanted.column1 ORDER BY nonce DESC LIMIT 1) FROM (VALUES (?)"
-                                    + ", (?)".repeat(chunk.size() - 1) + ") AS wanted)",
-                            row -> Map.entry(PublicKey.of(row.getBytes(3)), FollowedBlockRows.ofPayment(row)),
-                            network,
-                            chunk)
-                    .forEach(each -> blocks.put(each.getKey(), each.getValue()));
-        }
-        return blocks;
-    }
-
-    List<Transfer> finalAbove(BlockHash network, long height) {
-        return withFormer(OF_NETWORK + " AND state = 'final' AND height > ?", network, height).stream()
-                .sorted(Comparator.comparing(Transfer::id))
-                .toList();
-    }
-
-    long nonceAfterFinal(BlockHash network, PublicKey sender) {
-        return database.number(
-                "SELECT nonce + 1 FROM sent" + FINAL + " AND sender = ? ORDER BY nonce DESC LIMIT 1", network, sender);
-    }
-
-    Set<TransferId> endedAmong(Collection<TransferId> transfers) {
-        Set<TransferId> ended = new HashSet<>();
-        for (List<byte[]> ids : Sql.chunks(TransferRows.keys(transfers))) {
-            ended.addAll(database.queryWithFreshPlan(
-                    "SELECT id FROM sent WHERE NOT " + TransferRows.OPEN + " AND id IN " + Sql.placeholders(ids.size()),
-                    row -> TransferRows.id(row.getBytes(1)),
-                    ids));
-        }
-        return ended;
-    }
-
-    List<AssetId> usedAssets(BlockHash network, WalletId wallet, int limit) {
-        record Use(TransferId transfer, AssetId first, boolean hasMore) {}
-        return database
-                .query(
-                        "SELECT id, asset, " + TransferFlag.SEVERAL_ASSETS.isSetSql() + " FROM sent" + OF_NETWORK
-                                + " AND wallet_id = ? AND kind = ? AND length(asset) > 1 ORDER BY id DESC LIMIT "
-                                + MAX_TRANSFERS,
-                        row -> new Use(
-                                TransferRows.id(row.getBytes(1)), AssetId.of(row.getBytes(2)), row.getBoolean(3)),
-                        network,
-                        wallet.value(),
-                        Transfer.ASSETS)
-                .stream()
-                .flatMap(use -> use.hasMore() ? assetsOf(use.transfer()) : Stream.of(use.first()))
-                .distinct()
-                .limit(limit)
-                .toList();
-    }
-
-    private Stream<AssetId> assetsOf(TransferId id) {
-        return find(id).stream()
-                .flatMap(transfer -> ((Order.Assets) transfer.order()).operations().requested().stream())
-                .map(AssetOperation::asset);
-    }
-
     /** The transactions that belong to no transfer. */
     List<Transaction> withoutTransfer(BlockHash network, List<Transaction> transactions) {
         return database.inSnapshot(sql -> {
@@ -250,18 +159,6 @@ final class SentPayments {
             found.addAll(database.queryWithFreshPlan(wanted + query, TransferRows::read, chunk, network, network));
         }
         return found;
-    }
-
-    Map<PublicKey, Long> latestNonces(BlockHash network, long height) {
-        return database
-                .query(
-                        "SELECT sender, nonce FROM sent" + FINAL + " AND height <= ? ORDER BY height DESC LIMIT "
-                                + MAX_LATEST_NONCES,
-                        row -> Map.entry(PublicKey.of(row.getBytes(1)), row.getLong(2)),
-                        network,
-                        height)
-                .stream()
-                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue, Math::max));
     }
 
     List<Transfer> select(String condition, Object... parameters) {

@@ -17,11 +17,6 @@ import java.util.Map;
 /** What a transfer is to pay: coins, or operations on assets. Its transaction adds the sender and the nonce. */
 public sealed interface Order {
 
-    /** An order of coins without fee, deadline or memo. */
-    static Coins of(PublicKey recipient, Amount amount) {
-        return new Coins(recipient, amount, Amount.ZERO, 0, "", Coins.NO_EXPIRY);
-    }
-
     Amount fee();
 
     /** At most 256 bytes of UTF-8. */
@@ -109,14 +104,6 @@ public sealed interface Order {
 
         public Coins withValidUntil(long height) {
             return new Coins(recipient, amount, fee, height, memo, expiresAtMillis);
-        }
-
-        public Coins withMemo(String newMemo) {
-            return new Coins(recipient, amount, fee, validUntil, newMemo, expiresAtMillis);
-        }
-
-        public Coins expiringAt(long millis) {
-            return new Coins(recipient, amount, fee, validUntil, memo, millis);
         }
 
         @Override

@@ -25,6 +25,7 @@ import dev.rensa.wallet.key.Contact;
 import dev.rensa.wallet.key.ContactStore;
 import dev.rensa.wallet.key.MasterSecret;
 import dev.rensa.wallet.key.SealedTexts;
+import dev.rensa.wallet.key.TestWallets;
 import dev.rensa.wallet.key.WalletId;
 import dev.rensa.wallet.key.WalletQuery;
 import dev.rensa.wallet.policy.Approval;
@@ -39,6 +40,7 @@ import dev.rensa.wallet.store.JdbcWebhookStore;
 import dev.rensa.wallet.transfer.Notice;
 import dev.rensa.wallet.transfer.NoticeType;
 import dev.rensa.wallet.transfer.Order;
+import dev.rensa.wallet.transfer.TestOrders;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferEvent;
 import dev.rensa.wallet.transfer.TransferFeed;
@@ -125,7 +127,7 @@ class BackupStoryTest {
         former = new WalletBench(from(here), here, chain, nodes);
         TestDatabase home = into(there);
         next = new WalletBench(home, there, chain, nodes, store -> burial.before(store, home::open));
-        payer = former.wallets().create("till").wallet().accounts().getFirst();
+        payer = former.newAccount("till");
         chain.fund(payer.key(), MUCH);
         next.round();
     }
@@ -334,7 +336,7 @@ class BackupStoryTest {
     @Test
     void shouldNotMixTwoWallets() throws IOException {
         byte[] file = former.backup(PASSPHRASE);
-        next.wallets().create("mine");
+        TestWallets.create(next.wallets(), "mine");
 
         assertThatThrownBy(() -> next.restore(file, PASSPHRASE))
                 .isInstanceOf(BackupException.class)
@@ -376,14 +378,14 @@ class BackupStoryTest {
     }
 
     private static Order order(long mon, long validUntil) {
-        return Order.of(RECIPIENT, Amount.ofMon(mon)).withValidUntil(validUntil).withMemo("memo");
+        return TestOrders.coins(RECIPIENT, mon, "memo").withValidUntil(validUntil);
     }
 
     /** A little of everything that a wallet keeps. */
     private void live() {
         var database = former.database();
         former.wallets().addAccount(former.wallets().find(payer.wallet()).orElseThrow(), "coins");
-        former.wallets().watch("watched", List.of(WATCHED));
+        TestWallets.watch(former.wallets(), "watched", List.of(WATCHED));
         new ContactStore(database).put(new Contact("Aiko", RECIPIENT, "pays on Fridays", 1));
         WalletId wallet = payer.wallet();
         new JdbcPolicyStore(database)

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rensa.fixture.Patience;
 import dev.rensa.fixture.TestPostgres;
 import dev.rensa.protocol.crypto.PublicKey;
-import dev.rensa.protocol.money.Amount;
 import dev.rensa.wallet.fixture.FakeChain;
 import dev.rensa.wallet.fixture.FakeNode;
 import dev.rensa.wallet.fixture.Suspension;
@@ -13,7 +12,7 @@ import dev.rensa.wallet.fixture.TestDatabase;
 import dev.rensa.wallet.fixture.WalletBench;
 import dev.rensa.wallet.key.Account;
 import dev.rensa.wallet.key.MasterSecret;
-import dev.rensa.wallet.transfer.Order;
+import dev.rensa.wallet.transfer.TestOrders;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferState;
 import dev.rensa.wallet.transfer.writer.WriterReplies;
@@ -50,12 +49,12 @@ class HeldTakeoverTest {
         Transfer held;
         byte[] file;
         try (WalletBench former = new WalletBench(here, chain, nodes)) {
-            Account payer = former.wallets().create("till").wallet().accounts().getFirst();
+            Account payer = former.newAccount("till");
             chain.fund(payer.key(), 100);
             chain.mine(5);
             former.round();
             former.vault().lock();
-            held = former.pay(payer, Order.of(RECIPIENT, Amount.ofMon(11)).withMemo("memo"), "key")
+            held = former.pay(payer, TestOrders.coins(RECIPIENT, 11, "memo"), "key")
                     .join()
                     .transfer();
             Patience.await().until(() -> former.isIn(held, TransferState.RESERVED));

@@ -8,6 +8,7 @@ import dev.rensa.wallet.fixture.FakeChain;
 import dev.rensa.wallet.fixture.FakeNode;
 import dev.rensa.wallet.fixture.TestDatabase;
 import dev.rensa.wallet.fixture.WalletBench;
+import dev.rensa.wallet.key.TestWallets;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -49,7 +50,7 @@ class PostgresBackupStoryTest extends BackupStoryTest {
             var restored = CompletableFuture.supplyAsync(() -> restore(bench, file));
             Patience.await().until(() -> waiting(locks) == 1);
             var made = CompletableFuture.supplyAsync(
-                    () -> bench.wallets().create("mine").wallet().id());
+                    () -> TestWallets.create(bench.wallets(), "mine").wallet().id());
             Patience.await().until(() -> made.isDone() || waiting(locks) == 2);
             holder.rollback();
 

@@ -23,6 +23,7 @@ import dev.rensa.wallet.fixture.OutsideIssuer;
 import dev.rensa.wallet.fixture.TestDatabase;
 import dev.rensa.wallet.fixture.WalletBench;
 import dev.rensa.wallet.key.Account;
+import dev.rensa.wallet.key.TestWallets;
 import dev.rensa.wallet.key.Wallet;
 import dev.rensa.wallet.node.Assets;
 import dev.rensa.wallet.node.Nodes;
@@ -82,7 +83,7 @@ class BooksStoryTest {
     @Tag("slow")
     void shouldFollowTheChainThroughImportsReorganisationsAndARestore() throws IOException {
         Account faucet = bench.faucet();
-        Account shop = bench.wallets().create("shop").wallet().accounts().getFirst();
+        Account shop = bench.newAccount("shop");
         chain.setMiner(shop.key());
         pay(faucet, STRANGER.publicKey(), 500);
         chain.setMiner(PublicKey.ZERO);
@@ -96,8 +97,7 @@ class BooksStoryTest {
         assertThat(kinds(faucet)).containsExactly("allocation", "payment");
         assertThat(kinds(shop)).startsWith("reward").endsWith("payment");
 
-        Account late = bench.wallets()
-                .watch("late", List.of(STRANGER.publicKey()))
+        Account late = TestWallets.watch(bench.wallets(), "late", List.of(STRANGER.publicKey()))
                 .accounts()
                 .getFirst();
         node.setDown(true);
@@ -143,7 +143,7 @@ class BooksStoryTest {
 
     @Test
     void shouldCountABlockWhoseTimeGoesBackWithItsParent() {
-        Account miner = bench.wallets().create("miner").wallet().accounts().getFirst();
+        Account miner = bench.newAccount("miner");
         long start = chain.tip().header().timestampMillis();
         List<Block> blocks = new ArrayList<>(chain.blocks());
         for (long offset : new long[] {1_000, 9_000, 4_000, 10_000, 11_000, 12_000}) {
@@ -197,9 +197,10 @@ class BooksStoryTest {
         node.joinFromSnapshot();
         chain.mine();
         catchUp();
-        Account shop = bench.wallets().create("shop").wallet().accounts().getFirst();
-        Account unused =
-                bench.wallets().watch("unused", List.of(OTHER)).accounts().getFirst();
+        Account shop = bench.newAccount("shop");
+        Account unused = TestWallets.watch(bench.wallets(), "unused", List.of(OTHER))
+                .accounts()
+                .getFirst();
 
         pay(faucet, shop.key(), 500);
         catchUp();
@@ -213,7 +214,7 @@ class BooksStoryTest {
     void shouldGoOnFromOpeningBalancesUntilANodeHasAllBlocks() {
         int interval = Math.toIntExact(chain.genesis().checkpointInterval());
         OutsideIssuer issuer = new OutsideIssuer(chain);
-        Account holder = bench.wallets().create("hanako").wallet().accounts().getFirst();
+        Account holder = bench.newAccount("hanako");
         Day emptied = issuer.day(30);
         issuer.issue(holder.key(), 40, emptied);
         catchUp();
@@ -265,8 +266,9 @@ class BooksStoryTest {
         chain.setMiner(PublicKey.ZERO);
         chain.mine(4 * interval);
         catchUp();
-        Account holder =
-                bench.wallets().watch("late", List.of(OTHER)).accounts().getFirst();
+        Account holder = TestWallets.watch(bench.wallets(), "late", List.of(OTHER))
+                .accounts()
+                .getFirst();
         BookSubject points =
                 new BookSubject(holder.wallet(), null, new Assets(bench.nodes()).definition(issuer.asset()));
         catchUp();
@@ -296,7 +298,8 @@ class BooksStoryTest {
         BookStore store = new BookStore(bench.database());
 
         // As after a restart, the blocks that the tracker has read are not in memory.
-        Nodes nodes = new Nodes(List.of(node, full), new NodesPolicy(false, null, OwnNodes.FIRST), Clock.systemUTC());
+        Nodes nodes =
+                new Nodes(() -> List.of(node, full), new NodesPolicy(false, null, OwnNodes.FIRST), Clock.systemUTC());
         Bookkeeper restarted = new Bookkeeper(nodes, store, Progress.monotonic());
         nodes.refresh();
 
@@ -315,7 +318,7 @@ class BooksStoryTest {
     @Test
     void shouldNotCoverAnAccountWithBooksThatLooksUnusedAfterASkip() {
         PublicKey booked = bench.faucet().key();
-        bench.wallets().watch("unused", List.of(OTHER));
+        TestWallets.watch(bench.wallets(), "unused", List.of(OTHER));
         catchUp();
         BookStore store = new BookStore(bench.database());
         store.skipTo(
@@ -332,7 +335,7 @@ class BooksStoryTest {
         OutsideIssuer issuer = new OutsideIssuer(chain);
         Wallet wallet;
         try (Mnemonic words = Mnemonic.generate(new SecureRandom(), 12)) {
-            wallet = bench.wallets().importMnemonic("hanako", words);
+            wallet = TestWallets.importMnemonic(bench.wallets(), "hanako", words);
         }
         PublicKey holder = bench.wallets().possibleAccounts(wallet.id()).get(2).key();
         Day lastDay = issuer.day(1);

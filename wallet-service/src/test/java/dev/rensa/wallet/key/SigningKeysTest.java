@@ -34,8 +34,8 @@ class SigningKeysTest {
         database = TestDatabase.sqlite(directory).open();
         vault = Vault.open(
                 new JdbcVaultStore(database), Optional.of(MasterSecret.ofFile(secret)), RANDOM, Clock.systemUTC());
-        hanako = restarted().create("hanako").wallet().accounts().getFirst();
-        taro = restarted().create("taro").wallet().accounts().getFirst();
+        hanako = TestWallets.create(restarted(), "hanako").wallet().accounts().getFirst();
+        taro = TestWallets.create(restarted(), "taro").wallet().accounts().getFirst();
     }
 
     @Test

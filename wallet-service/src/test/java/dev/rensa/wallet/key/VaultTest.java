@@ -116,7 +116,7 @@ class VaultTest {
         SecretBox box = vault.box();
         Wallets wallets = new Wallets(new JdbcWalletStore(database), vault, RANDOM, Clock.systemUTC());
 
-        Wallets.Created created = wallets.create("a label");
+        Wallets.Created created = TestWallets.create(wallets, "a label");
         byte[] entropy = created.mnemonic().toEntropy();
         Account account = created.wallet().accounts().getFirst();
         byte[] key = wallets.signingKey(account.wallet(), account.index(), account.key())
@@ -151,9 +151,9 @@ class VaultTest {
         WalletDatabase database = TestDatabase.sqlite(directory).open();
         Wallets wallets =
                 new Wallets(new JdbcWalletStore(database), vault(database, generatedFile()), RANDOM, Clock.systemUTC());
-        Wallets.Created created = wallets.create("first");
+        Wallets.Created created = TestWallets.create(wallets, "first");
 
-        assertThatThrownBy(() -> wallets.importMnemonic("second", created.mnemonic()))
+        assertThatThrownBy(() -> TestWallets.importMnemonic(wallets, "second", created.mnemonic()))
                 .isInstanceOf(WalletExistsException.class)
                 .hasMessageContaining(created.wallet().id().value());
     }
@@ -203,7 +203,8 @@ class VaultTest {
         Vault vault = vault(TestDatabase.sqlite(directory).open(), generatedFile());
         Wallets wallets = new Wallets(
                 new JdbcWalletStore(TestDatabase.sqlite(directory).open()), vault, RANDOM, Clock.systemUTC());
-        Account account = wallets.create("till").wallet().accounts().getFirst();
+        Account account =
+                TestWallets.create(wallets, "till").wallet().accounts().getFirst();
         wallets.signingKey(account.wallet(), 0, account.key());
 
         assertThat(wallets.cachedKeys()).isOne();
@@ -261,7 +262,7 @@ class VaultTest {
                 RANDOM,
                 Clock.systemUTC());
         Wallets.Created created =
-                wallets.create(WalletName.of("hidden"), 24, "正しい馬".toCharArray(), (_, write) -> write.run());
+                wallets.create(new WalletName("hidden", null), 24, "正しい馬".toCharArray(), (_, write) -> write.run());
         Account first = created.wallet().accounts().getFirst();
 
         Account second = wallets.addAccount(created.wallet(), "second");

@@ -45,7 +45,7 @@ class WalletsTest {
     @Test
     void shouldPayFromAnAccountThatAnotherReplicaAdded() {
         Wallets wallets = new Wallets(store, vault, RANDOM, Clock.systemUTC());
-        Wallet wallet = wallets.create("till").wallet();
+        Wallet wallet = TestWallets.create(wallets, "till").wallet();
         assertThat(wallets.payer(wallet.id(), 0)).contains(wallet);
         WalletDatabase elsewhere = TestDatabase.sqlite(directory).open();
         Account second =
@@ -62,7 +62,8 @@ class WalletsTest {
     void shouldKeepNoKeyThatASignerDerivedWhileTheVaultWasLocked() throws Exception {
         SynchronousQueue<String> asked = new SynchronousQueue<>();
         Wallets wallets = wallets(tellingOfSecrets(asked));
-        Account account = wallets.create("till").wallet().accounts().getFirst();
+        Account account =
+                TestWallets.create(wallets, "till").wallet().accounts().getFirst();
         TestDatabase.sqlite(directory).execute("DELETE FROM account_key");
 
         for (int round = 0; round < 20; round++) {
@@ -79,7 +80,8 @@ class WalletsTest {
     @Test
     void shouldGiveSignersCopiesWhichTheyDestroy() {
         Wallets wallets = wallets(store);
-        Account account = wallets.create("till").wallet().accounts().getFirst();
+        Account account =
+                TestWallets.create(wallets, "till").wallet().accounts().getFirst();
         wallets.signingKey(account.wallet(), 0, account.key()).destroy();
 
         PrivateKey held = wallets.signingKey(account.wallet(), 0, account.key());
@@ -94,10 +96,10 @@ class WalletsTest {
     @Test
     void shouldTakeOverWhatAnotherWalletOnlyWatched() {
         Wallets wallets = wallets(store);
-        Wallet paying = wallets.create("paying").wallet();
+        Wallet paying = TestWallets.create(wallets, "paying").wallet();
         PublicKey next = accountOf(paying, 1);
         PublicKey foreign = PublicKey.fromHex("22".repeat(32));
-        Wallet watching = wallets.watch("watching", List.of(next, foreign));
+        Wallet watching = TestWallets.watch(wallets, "watching", List.of(next, foreign));
 
         Account added = wallets.addAccount(paying, null);
 
@@ -114,13 +116,13 @@ class WalletsTest {
         try (Mnemonic mnemonic = Mnemonic.generate(RANDOM, 12);
                 WalletSecret secret = new WalletSecret(Mnemonic.ofEntropy(mnemonic.toEntropy()), new char[0]);
                 PrivateKey first = AccountKeys.derive(secret, 0)) {
-            Wallet watching = wallets.watch("watching", List.of(first.publicKey()));
+            Wallet watching = TestWallets.watch(wallets, "watching", List.of(first.publicKey()));
 
-            Wallet paying = wallets.importMnemonic("paying", mnemonic);
+            Wallet paying = TestWallets.importMnemonic(wallets, "paying", mnemonic);
 
             assertThat(store.holderOf(first.publicKey())).contains(paying.id());
             assertThat(wallets.find(watching.id())).isEmpty();
-            assertThatThrownBy(() -> wallets.watch("again", List.of(first.publicKey())))
+            assertThatThrownBy(() -> TestWallets.watch(wallets, "again", List.of(first.publicKey())))
                     .isInstanceOf(WalletExistsException.class);
         }
     }

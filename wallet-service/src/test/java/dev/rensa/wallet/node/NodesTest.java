@@ -37,8 +37,8 @@ class NodesTest {
             }
             return answer;
         });
-        Nodes nodes =
-                new Nodes(List.of(first, hanging), new NodesPolicy(false, null, OwnNodes.FIRST), Clock.systemUTC());
+        Nodes nodes = new Nodes(
+                () -> List.of(first, hanging), new NodesPolicy(false, null, OwnNodes.FIRST), Clock.systemUTC());
         try {
             nodes.refresh();
             nodes.refresh();
@@ -63,7 +63,7 @@ class NodesTest {
             }
             return answer;
         });
-        Nodes nodes = new Nodes(List.of(old), new NodesPolicy(false, null, OwnNodes.FIRST), Clock.systemUTC());
+        Nodes nodes = new Nodes(() -> List.of(old), new NodesPolicy(false, null, OwnNodes.FIRST), Clock.systemUTC());
 
         nodes.refresh();
 
@@ -250,7 +250,7 @@ class NodesTest {
 
     @Test
     void shouldRefuseTheDevelopmentNetworkInProductionAndSayWhyNobodyIsAsked() {
-        Nodes nodes = new Nodes(List.of(first), new NodesPolicy(true, null, OwnNodes.FIRST), Clock.systemUTC());
+        Nodes nodes = new Nodes(() -> List.of(first), new NodesPolicy(true, null, OwnNodes.FIRST), Clock.systemUTC());
         nodes.refresh();
 
         assertThatThrownBy(() -> nodes.ask(Node::status))
@@ -281,7 +281,7 @@ class NodesTest {
     }
 
     private static Nodes nodes(FakeNode... all) {
-        Nodes nodes = new Nodes(List.of(all), new NodesPolicy(false, null, OwnNodes.FIRST), Clock.systemUTC());
+        Nodes nodes = new Nodes(() -> List.of(all), new NodesPolicy(false, null, OwnNodes.FIRST), Clock.systemUTC());
         nodes.refresh();
         return nodes;
     }

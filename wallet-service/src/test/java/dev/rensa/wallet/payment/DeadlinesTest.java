@@ -8,6 +8,7 @@ import dev.rensa.wallet.fixture.FakeNode;
 import dev.rensa.wallet.fixture.TestClock;
 import dev.rensa.wallet.fixture.WalletBench;
 import dev.rensa.wallet.key.Account;
+import dev.rensa.wallet.key.TestWallets;
 import dev.rensa.wallet.key.Wallet;
 import dev.rensa.wallet.node.AccountViews;
 import dev.rensa.wallet.node.Fees;
@@ -33,9 +34,9 @@ class DeadlinesTest {
         FakeChain chain = FakeChain.quorum();
         chain.mine(2);
         try (WalletBench bench = new WalletBench(directory, chain, List.of(new FakeNode("a", chain)))) {
-            Wallet wallet = bench.wallets().create("till").wallet();
+            Wallet wallet = TestWallets.create(bench.wallets(), "till").wallet();
             Nodes mining = new Nodes(
-                    List.of(new FakeNode("b", FakeChain.development())),
+                    () -> List.of(new FakeNode("b", FakeChain.development())),
                     new NodesPolicy(false, null, OwnNodes.FIRST),
                     clock);
             mining.refresh();

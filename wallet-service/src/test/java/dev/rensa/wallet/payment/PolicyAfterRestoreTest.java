@@ -24,6 +24,7 @@ import dev.rensa.wallet.policy.SpendingRules;
 import dev.rensa.wallet.store.JdbcPolicyStore;
 import dev.rensa.wallet.transfer.Order;
 import dev.rensa.wallet.transfer.PayoutRequest;
+import dev.rensa.wallet.transfer.TestOrders;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferRefusedException;
 import dev.rensa.wallet.transfer.TransferRequest;
@@ -64,7 +65,7 @@ class PolicyAfterRestoreTest {
     void payAndForget() {
         TestDatabase database = TestDatabase.sqlite(directory);
         start(database);
-        payer = wallet.wallets().create("payer").wallet().accounts().getFirst();
+        payer = wallet.newAccount("payer");
         chain.fund(payer.key(), Amount.ofCoins(100).mon());
         points = OutsideIssuer.definition(payer.key(), "POINT");
         new AssetClient(wallet, payer).request("define", new Define(points, ""));
@@ -142,7 +143,7 @@ class PolicyAfterRestoreTest {
     }
 
     private static Order coins(long mon) {
-        return Order.of(SUPPLIER, Amount.ofMon(mon));
+        return TestOrders.coins(SUPPLIER, mon);
     }
 
     private AssetOperation issue(long units) {

@@ -53,7 +53,7 @@ class ReclaimCeilingsTest {
     void open() {
         database = TestDatabase.sqlite(directory);
         wallet = new WalletBench(database, directory, chain, List.of(node));
-        account = wallet.wallets().create("cafe").wallet().accounts().getFirst();
+        account = wallet.newAccount("cafe");
         client = new AssetClient(wallet, account);
         own = OutsideIssuer.definition(account.key(), "POINT");
         chain.fund(account.key(), Amount.ofCoins(1).mon());

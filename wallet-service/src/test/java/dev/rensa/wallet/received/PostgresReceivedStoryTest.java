@@ -8,6 +8,7 @@ import dev.rensa.wallet.fixture.FakeNode;
 import dev.rensa.wallet.fixture.TestDatabase;
 import dev.rensa.wallet.fixture.WalletBench;
 import dev.rensa.wallet.key.Account;
+import dev.rensa.wallet.key.TestWallets;
 import dev.rensa.wallet.key.WalletId;
 import dev.rensa.wallet.store.JdbcTransferFeed;
 import dev.rensa.wallet.transfer.NoticeType;
@@ -37,7 +38,8 @@ class PostgresReceivedStoryTest extends ReceivedStoryTest {
         WalletBench writer = new WalletBench(home, directory, chain, List.of(node));
         try (writer;
                 WalletBench reader = new WalletBench(home, directory, chain, List.of(node))) {
-            WalletId wallet = writer.wallets().watch("till", List.of(WATCHED)).id();
+            WalletId wallet = TestWallets.watch(writer.wallets(), "till", List.of(WATCHED))
+                    .id();
             Account faucet = writer.faucet();
             writer.round();
             reader.round();

@@ -14,6 +14,7 @@ import dev.rensa.wallet.fixture.FakeNode;
 import dev.rensa.wallet.fixture.TestDatabase;
 import dev.rensa.wallet.fixture.WalletBench;
 import dev.rensa.wallet.key.Account;
+import dev.rensa.wallet.key.TestWallets;
 import dev.rensa.wallet.key.Wallet;
 import dev.rensa.wallet.key.WalletId;
 import dev.rensa.wallet.store.JdbcTransferFeed;
@@ -58,7 +59,7 @@ class ReceivedStoryTest {
     void open() {
         home = database(directory);
         bench = new WalletBench(home, directory, chain, List.of(node));
-        shop = bench.wallets().create("shop").wallet().accounts().getFirst();
+        shop = bench.newAccount("shop");
         chain.fund(outsider.publicKey(), 1_000_000);
         chain.mine();
         bench.round();
@@ -92,7 +93,8 @@ class ReceivedStoryTest {
 
     @Test
     void shouldListEachAccountWatchedOnesTooAndNothingOfOthers() {
-        WalletId watching = bench.wallets().watch("watched", List.of(WATCHED)).id();
+        WalletId watching =
+                TestWallets.watch(bench.wallets(), "watched", List.of(WATCHED)).id();
         Account second =
                 bench.wallets().addAccount(bench.wallets().find(shop.wallet()).orElseThrow(), "second");
         send(shop.key(), 1, "");
@@ -232,7 +234,8 @@ class ReceivedStoryTest {
         send(WATCHED, 8, "just now");
         chain.mine();
         bench.round();
-        WalletId watching = bench.wallets().watch("watching", List.of(WATCHED)).id();
+        WalletId watching =
+                TestWallets.watch(bench.wallets(), "watching", List.of(WATCHED)).id();
         assertThat(received(watching)).isEmpty();
 
         store().requestSearch(chain.network());
@@ -261,8 +264,8 @@ class ReceivedStoryTest {
         Path elsewhere = Files.createDirectory(directory.resolve("elsewhere"));
         TestDatabase late = database(elsewhere);
         try (WalletBench other = new WalletBench(late, elsewhere, chain, List.of(node))) {
-            WalletId watching =
-                    other.wallets().watch("watching", List.of(WATCHED)).id();
+            WalletId watching = TestWallets.watch(other.wallets(), "watching", List.of(WATCHED))
+                    .id();
             ReceivedStore store = new ReceivedStore(other.database());
 
             other.round();
@@ -291,7 +294,7 @@ class ReceivedStoryTest {
         try (WalletBench other = new WalletBench(elsewhere, chain, List.of(node))) {
             key = imported(other).accounts().getFirst().key();
         }
-        bench.wallets().watch("watching", List.of(key));
+        TestWallets.watch(bench.wallets(), "watching", List.of(key));
         send(key, 5, "");
         chain.mine();
         bench.round();
@@ -303,7 +306,7 @@ class ReceivedStoryTest {
 
     private static Wallet imported(WalletBench into) {
         try (Mnemonic mnemonic = Mnemonic.parse(WORDS)) {
-            return into.wallets().importMnemonic("owner", mnemonic);
+            return TestWallets.importMnemonic(into.wallets(), "owner", mnemonic);
         }
     }
 

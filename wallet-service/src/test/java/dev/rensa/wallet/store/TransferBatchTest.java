@@ -5,14 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PublicKey;
-import dev.rensa.protocol.money.Amount;
 import dev.rensa.wallet.fixture.TestDatabase;
 import dev.rensa.wallet.key.Account;
 import dev.rensa.wallet.key.Wallet;
 import dev.rensa.wallet.key.WalletId;
 import dev.rensa.wallet.transfer.FollowedBlock;
-import dev.rensa.wallet.transfer.Order;
 import dev.rensa.wallet.transfer.ReplicaId;
+import dev.rensa.wallet.transfer.TestOrders;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferId;
 import dev.rensa.wallet.transfer.TransferState;
@@ -118,7 +117,7 @@ class TransferBatchTest {
         return new Transfer(
                 new TransferId("%032x".formatted(number)),
                 new Transfer.Payer(BlockHash.ZERO, TILL, 0, KEY),
-                new Transfer.Request("payment", Order.of(KEY, Amount.ofMon(1)), "key-" + number, "hash", null, 1),
+                new Transfer.Request("payment", TestOrders.coins(KEY, 1), "key-" + number, "hash", null, 1),
                 new Transfer.Status(state, version, 2L + version, null, 0),
                 new Transfer.Signing((long) number, null, List.of()),
                 height == null ? null : new FollowedBlock(height, BlockHash.ZERO));

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rensa.protocol.api.AccountView;
 import dev.rensa.protocol.crypto.PublicKey;
-import dev.rensa.protocol.money.Amount;
 import dev.rensa.wallet.fixture.FakeChain;
 import dev.rensa.wallet.fixture.FakeNode;
 import dev.rensa.wallet.fixture.TestDatabase;
@@ -99,7 +98,7 @@ class ApprovedTransferTest {
                         new TransferRequest(
                                 chain.network(),
                                 faucet,
-                                Order.of(RECIPIENT, Amount.ofMon(1)),
+                                TestOrders.coins(RECIPIENT, 1),
                                 key,
                                 "00".repeat(32),
                                 "key:a",

@@ -33,6 +33,7 @@ import dev.rensa.wallet.fixture.OutsideIssuer;
 import dev.rensa.wallet.fixture.TestDatabase;
 import dev.rensa.wallet.fixture.WalletBench;
 import dev.rensa.wallet.key.Account;
+import dev.rensa.wallet.key.TestWallets;
 import dev.rensa.wallet.key.WalletId;
 import dev.rensa.wallet.listing.PaymentFilter;
 import dev.rensa.wallet.problem.WalletProblem;
@@ -78,7 +79,7 @@ class AssetStoryTest {
     void open() {
         database = TestDatabase.sqlite(directory);
         wallet = new WalletBench(database, directory, chain, List.of(node));
-        holder = wallet.wallets().create("hanako").wallet().accounts().getFirst();
+        holder = wallet.newAccount("hanako");
         client = new AssetClient(wallet, holder);
         wallet.round();
         issuer.issue(holder.key(), 100, Day.NEVER);
@@ -307,7 +308,8 @@ class AssetStoryTest {
         Hash id = ReceivedAssets.idOf(chain.tip().transactions().getFirst().id(), SHOP);
         wallet.round();
         ReceivedStore received = new ReceivedStore(wallet.database());
-        WalletId watching = wallet.wallets().watch("shop", List.of(SHOP)).id();
+        WalletId watching =
+                TestWallets.watch(wallet.wallets(), "shop", List.of(SHOP)).id();
 
         received.requestSearch(chain.network());
 

@@ -104,7 +104,7 @@ class ChangeTest {
 
     @Test
     void shouldRefuseAFeeThatTheAccountCannotPayBesideItsOtherPayments() {
-        Account small = bench.wallets().create("small").wallet().accounts().getFirst();
+        Account small = bench.newAccount("small");
         chain.fund(small.key(), 100);
         Transfer first = bench.pay(small, RECIPIENT, 10, "first").join().transfer();
         Transfer second = bench.pay(small, RECIPIENT, 20, "second").join().transfer();
@@ -147,7 +147,7 @@ class ChangeTest {
 
     @Test
     void shouldCancelATransferThatWaitsForFunds() {
-        Account poor = bench.wallets().create("poor").wallet().accounts().getFirst();
+        Account poor = bench.newAccount("poor");
         chain.fund(poor.key(), 10);
         node.setDown(true);
         bench.round();

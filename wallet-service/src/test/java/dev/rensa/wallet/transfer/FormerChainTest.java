@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.crypto.PublicKey;
-import dev.rensa.protocol.money.Amount;
 import dev.rensa.wallet.fixture.FakeChain;
 import dev.rensa.wallet.fixture.FakeNode;
 import dev.rensa.wallet.fixture.TestDatabase;
 import dev.rensa.wallet.fixture.WalletBench;
 import dev.rensa.wallet.key.Account;
+import dev.rensa.wallet.key.TestWallets;
 import dev.rensa.wallet.key.WalletId;
 import dev.rensa.wallet.problem.WalletProblem;
 import dev.rensa.wallet.received.ReceivedPayment;
@@ -135,7 +135,8 @@ class FormerChainTest {
 
     @Test
     void shouldListWhatCameInOnThePresentChainFirst() {
-        WalletId till = bench.wallets().watch("till", List.of(WATCHED)).id();
+        WalletId till =
+                TestWallets.watch(bench.wallets(), "till", List.of(WATCHED)).id();
         payTill(1);
         chain.mine(3);
         payTill(2);
@@ -179,7 +180,7 @@ class FormerChainTest {
     }
 
     private Payouts.Accepted payOut(String key) {
-        List<Order> orders = List.of(Order.of(RECIPIENT, Amount.ofMon(1)), Order.of(RECIPIENT, Amount.ofMon(2)));
+        List<Order> orders = List.of(TestOrders.coins(RECIPIENT, 1), TestOrders.coins(RECIPIENT, 2));
         return WriterReplies.await(bench.payAll(faucet, orders, key));
     }
 

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rensa.fixture.Patience;
 import dev.rensa.protocol.crypto.PublicKey;
-import dev.rensa.protocol.money.Amount;
 import dev.rensa.service.database.DatabaseException;
 import dev.rensa.wallet.fixture.DyingStore;
 import dev.rensa.wallet.fixture.FakeChain;
@@ -92,7 +91,7 @@ class KillTest {
         TestDatabase database = database(directory);
         FakeChain chain = FakeChain.development();
         List<FakeNode> nodes = List.of(new FakeNode("a", chain));
-        List<Order> lines = Collections.nCopies(PAYMENTS, Order.of(RECIPIENT, Amount.ofMon(MON)));
+        List<Order> lines = Collections.nCopies(PAYMENTS, TestOrders.coins(RECIPIENT, MON));
         try (WalletBench victim =
                 new WalletBench(database, directory, chain, nodes, store -> new DyingStore(store, 1, false))) {
             assertThat(victim.payAll(victim.faucet(), lines, "payday")

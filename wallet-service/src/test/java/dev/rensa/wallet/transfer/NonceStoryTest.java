@@ -121,7 +121,7 @@ class NonceStoryTest {
     @Test
     void shouldCountWhatIsPromisedAlready() {
         bench.round();
-        Account poor = bench.wallets().create("poor").wallet().accounts().getFirst();
+        Account poor = bench.newAccount("poor");
         chain.fund(poor.key(), 100);
 
         bench.pay(poor, RECIPIENT, 60, "a").join();
@@ -303,7 +303,7 @@ class NonceStoryTest {
         first.setDown(true);
         second.setDown(true);
         bench.round();
-        Transfer early = bench.pay(faucet, Order.of(RECIPIENT, Amount.ofMon(5)).withValidUntil(1), "early")
+        Transfer early = bench.pay(faucet, TestOrders.coins(RECIPIENT, 5).withValidUntil(1), "early")
                 .join()
                 .transfer();
         Transfer later = bench.pay(faucet, RECIPIENT, 7, "later").join().transfer();

@@ -8,6 +8,7 @@ import dev.rensa.wallet.fixture.FakeChain;
 import dev.rensa.wallet.fixture.FakeNode;
 import dev.rensa.wallet.fixture.TestDatabase;
 import dev.rensa.wallet.fixture.WalletBench;
+import dev.rensa.wallet.key.TestWallets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
@@ -37,7 +38,7 @@ class OlderChainTest {
     void payBeforeAndAfterTheBackup() {
         database = TestDatabase.sqlite(directory);
         open();
-        bench.wallets().watch("shop", List.of(SHOP));
+        TestWallets.watch(bench.wallets(), "shop", List.of(SHOP));
         chain.mine(2);
         bench.round();
         kept = pay(1);

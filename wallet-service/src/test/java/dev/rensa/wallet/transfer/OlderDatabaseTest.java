@@ -15,6 +15,7 @@ import dev.rensa.wallet.fixture.StoredRows;
 import dev.rensa.wallet.fixture.TestDatabase;
 import dev.rensa.wallet.fixture.WalletBench;
 import dev.rensa.wallet.key.Account;
+import dev.rensa.wallet.key.TestWallets;
 import dev.rensa.wallet.key.WalletId;
 import dev.rensa.wallet.policy.Approval;
 import dev.rensa.wallet.store.JdbcApprovalStore;
@@ -37,7 +38,7 @@ class OlderDatabaseTest {
 
     private static final PublicKey RECIPIENT = PublicKey.fromHex("11".repeat(32));
     private static final String PASSPHRASE = "correct horse battery staple";
-    private static final Order FIVE = Order.of(RECIPIENT, Amount.ofMon(5));
+    private static final Order FIVE = TestOrders.coins(RECIPIENT, 5);
 
     @TempDir
     Path directory;
@@ -51,7 +52,7 @@ class OlderDatabaseTest {
     void open() {
         database = TestDatabase.sqlite(directory);
         bench = new WalletBench(database, directory, chain, List.of(new FakeNode("a", chain)));
-        payer = bench.wallets().create("till").wallet().accounts().getFirst();
+        payer = bench.newAccount("till");
         chain.fund(payer.key(), 20);
         bench.round();
     }
@@ -138,7 +139,7 @@ class OlderDatabaseTest {
     @ParameterizedTest
     @EnumSource(names = {"SUBMITTED", "MINED"})
     void shouldNotTakeAForgottenTransactionForThatOfAnExpiredTransfer(TransferState state) {
-        Order brief = Order.of(RECIPIENT, Amount.ofMon(1)).withValidUntil(chain.height() + 1);
+        Order brief = TestOrders.coins(RECIPIENT, 1).withValidUntil(chain.height() + 1);
         Transfer expiring = bench.pay(payer, brief, "expiring").join().transfer();
         bench.lookUntil(() -> bench.isIn(expiring, TransferState.SUBMITTED));
         if (state == TransferState.MINED) {
@@ -162,7 +163,7 @@ class OlderDatabaseTest {
 
     @Test
     void shouldNotTakeAForgottenTransactionForThatOfACancelledTransfer() {
-        Transfer cancelled = bench.pay(payer, Order.of(payer.key(), Amount.ofMon(1)), "cancelled")
+        Transfer cancelled = bench.pay(payer, TestOrders.coins(payer.key(), 1), "cancelled")
                 .join()
                 .transfer();
         bench.lookUntil(() -> bench.isIn(cancelled, TransferState.SUBMITTED));
@@ -194,7 +195,7 @@ class OlderDatabaseTest {
 
     @Test
     void shouldAnnounceAFinalPaymentUnderTheSameIdIfAReorganisationIsForgotten() {
-        bench.wallets().watch("shop", List.of(RECIPIENT));
+        TestWallets.watch(bench.wallets(), "shop", List.of(RECIPIENT));
         TestDatabase snapshot = snapshot();
         bench.pay(payer, FIVE, "k").join();
         bench.lookUntil(() -> chain.mempoolSize() == 1);
@@ -224,7 +225,7 @@ class OlderDatabaseTest {
         bench.round();
         // The key pays again only if the wallet does not know its first transaction.
         second.execute("DELETE FROM unknown_transaction", "UPDATE network SET released_at = " + Long.MAX_VALUE);
-        assertThat(payUntilFinal(Order.of(RECIPIENT, Amount.ofMon(6)))).isNotEqualTo(announced);
+        assertThat(payUntilFinal(TestOrders.coins(RECIPIENT, 6))).isNotEqualTo(announced);
     }
 
     @Test
@@ -269,7 +270,7 @@ class OlderDatabaseTest {
 
     @Test
     void shouldAnnounceAReceivedPaymentUnderTheSameIdAfterARestore() throws IOException {
-        bench.wallets().watch("shop", List.of(RECIPIENT));
+        TestWallets.watch(bench.wallets(), "shop", List.of(RECIPIENT));
         byte[] file = bench.backup(PASSPHRASE);
         bench.pay(payer, FIVE, "order 7").join();
         bench.runUntil(() -> !bench.events(NoticeType.RECEIVED_FINAL).isEmpty());
@@ -332,7 +333,7 @@ class OlderDatabaseTest {
 
     private CompletableFuture<Acceptance> approve() {
         new JdbcApprovalStore(bench.database()).approve("a", "key:approver", 2);
-        Order all = Order.of(RECIPIENT, Amount.ofMon(20)).withValidUntil(chain.height() + 100);
+        Order all = TestOrders.coins(RECIPIENT, 20).withValidUntil(chain.height() + 100);
         return bench.engine()
                 .writer()
                 .accept(

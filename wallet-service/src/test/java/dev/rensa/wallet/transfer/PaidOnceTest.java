@@ -22,6 +22,7 @@ import dev.rensa.wallet.fixture.TestClock;
 import dev.rensa.wallet.fixture.TestDatabase;
 import dev.rensa.wallet.fixture.WalletBench;
 import dev.rensa.wallet.key.Account;
+import dev.rensa.wallet.key.TestWallets;
 import dev.rensa.wallet.key.WalletName;
 import dev.rensa.wallet.key.Wallets;
 import dev.rensa.wallet.node.NodesPolicy;
@@ -93,7 +94,7 @@ class PaidOnceTest {
         chain.moveClockTo(clock.instant());
         start(TestDatabase.sqlite(directory), first, second);
         withoutPayer = database.copyTo(directory.resolve("without-payer"));
-        Wallets.Created created = wallet.wallets().create("payer");
+        Wallets.Created created = TestWallets.create(wallet.wallets(), "payer");
         words = created.mnemonic();
         payer = created.wallet().accounts().getFirst();
         chain.fund(payer.key(), FUNDS);
@@ -146,7 +147,7 @@ class PaidOnceTest {
         own = isSecondOwn ? own : OwnNodes.FIRST;
         Transfer overdue = usesPoints
                 ? new AssetClient(wallet, payer).request("overdue", chain.timeMillis() + 1, issue(OTHER, 1))
-                : wallet.pay(payer, Order.of(OTHER, Amount.ofMon(1)).withValidUntil(chain.height() + 1), "overdue")
+                : wallet.pay(payer, TestOrders.coins(OTHER, 1).withValidUntil(chain.height() + 1), "overdue")
                         .join()
                         .transfer();
         wallet.round();
@@ -234,7 +235,9 @@ class PaidOnceTest {
         chain.mine(250);
         start(withoutPayer, first);
 
-        payer = wallet.wallets().importMnemonic("payer", words).accounts().getFirst();
+        payer = TestWallets.importMnemonic(wallet.wallets(), "payer", words)
+                .accounts()
+                .getFirst();
         Transfer repeated = pay("invoice", SUPPLIER, 1_000);
         Transfer changed = pay("rent", OTHER, 8);
 
@@ -400,8 +403,7 @@ class PaidOnceTest {
     }
 
     private Account neighbour() {
-        Account account =
-                wallet.wallets().create("neighbour").wallet().accounts().getFirst();
+        Account account = wallet.newAccount("neighbour");
         chain.fund(account.key(), FUNDS);
         return account;
     }
@@ -465,7 +467,7 @@ class PaidOnceTest {
         TransferRequest request = usesPoints
                 ? new AssetClient(wallet, payer).prepare(key, 0, issue(recipient, units))
                 : new TransferRequest(
-                        chain.network(), payer, Order.of(recipient, Amount.ofMon(units)), key, "hash", "client");
+                        chain.network(), payer, TestOrders.coins(recipient, units), key, "hash", "client");
         return WriterReplies.await(wallet.engine().writer().accept(request, view()))
                 .transfer();
     }
@@ -478,7 +480,7 @@ class PaidOnceTest {
                             people.stream().map(each -> issue(each, 1_000)).toList());
         } else {
             List<Order> lines = people.stream()
-                    .<Order>map(each -> Order.of(each, Amount.ofMon(1_000)))
+                    .<Order>map(each -> TestOrders.coins(each, 1_000))
                     .toList();
             WriterReplies.await(wallet.engine()
                     .payouts()

@@ -3,7 +3,6 @@ package dev.rensa.wallet.transfer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rensa.protocol.crypto.PublicKey;
-import dev.rensa.protocol.money.Amount;
 import dev.rensa.wallet.fixture.Burial;
 import dev.rensa.wallet.fixture.FakeChain;
 import dev.rensa.wallet.fixture.FakeNode;
@@ -77,7 +76,7 @@ class PayoutStoryTest {
 
     private static List<Order> lines(int count) {
         return IntStream.range(0, count)
-                .<Order>mapToObj(line -> Order.of(RECIPIENT, Amount.ofMon(1)).withMemo("line " + line))
+                .<Order>mapToObj(line -> TestOrders.coins(RECIPIENT, 1, "line " + line))
                 .toList();
     }
 }

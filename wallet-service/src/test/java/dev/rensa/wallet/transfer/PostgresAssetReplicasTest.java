@@ -49,7 +49,7 @@ class PostgresAssetReplicasTest {
         try (WalletBench office = new WalletBench(database, directory, chain, nodes);
                 WalletBench till = new WalletBench(database, directory, chain, nodes)) {
             Account cafe = office.faucet();
-            Account holder = till.wallets().create("hanako").wallet().accounts().getFirst();
+            Account holder = till.newAccount("hanako");
             AssetDefinition points = OutsideIssuer.definition(cafe.key(), "BONUS");
             Consumer<Transfer> finish = transfer -> office.runUntil(() -> {
                 till.round();
@@ -99,9 +99,8 @@ class PostgresAssetReplicasTest {
         TestDatabase database = TestDatabase.postgresql();
         try (WalletBench serving = new WalletBench(database, directory, chain, nodes);
                 WalletBench other = new WalletBench(database, directory, chain, nodes)) {
-            Account hanako =
-                    serving.wallets().create("hanako").wallet().accounts().getFirst();
-            Account taro = serving.wallets().create("taro").wallet().accounts().getFirst();
+            Account hanako = serving.newAccount("hanako");
+            Account taro = serving.newAccount("taro");
             PublicKey friend = serving.faucet().key();
             for (Account holder : List.of(hanako, taro)) {
                 chain.fund(holder.key(), 100);
@@ -153,8 +152,7 @@ class PostgresAssetReplicasTest {
         TestDatabase database = TestDatabase.postgresql();
         try (WalletBench serving = new WalletBench(database, directory, chain, nodes);
                 WalletBench other = new WalletBench(database, directory, chain, nodes)) {
-            Account holder =
-                    serving.wallets().create("hanako").wallet().accounts().getFirst();
+            Account holder = serving.newAccount("hanako");
             PublicKey friend = serving.faucet().key();
             serving.round();
             other.round();

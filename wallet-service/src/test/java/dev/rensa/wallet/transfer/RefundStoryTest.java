@@ -27,6 +27,7 @@ import dev.rensa.wallet.fixture.TestClock;
 import dev.rensa.wallet.fixture.TestDatabase;
 import dev.rensa.wallet.fixture.WalletBench;
 import dev.rensa.wallet.key.Account;
+import dev.rensa.wallet.key.TestWallets;
 import dev.rensa.wallet.shop.order.AssetOrders;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -102,7 +103,9 @@ class RefundStoryTest {
     @Test
     void shouldRevokeOnlyTheNamedLotAndTellHolderAndShop() {
         open();
-        Account shop = wallet.wallets().watch("shop", List.of(SHOP)).accounts().getFirst();
+        Account shop = TestWallets.watch(wallet.wallets(), "shop", List.of(SHOP))
+                .accounts()
+                .getFirst();
 
         assertThatThrownBy(() -> request("early", revoke(5)))
                 .hasMessageContaining("lot with the expiry date " + nextWeek + " has 0 POINT");
@@ -320,8 +323,8 @@ class RefundStoryTest {
     private void sell(TestDatabase home) {
         database = home;
         wallet = new WalletBench(database, directory, chain, nodes);
-        cafe = wallet.wallets().create("cafe").wallet().accounts().getFirst();
-        hanako = wallet.wallets().create("hanako").wallet().accounts().getFirst();
+        cafe = wallet.newAccount("cafe");
+        hanako = wallet.newAccount("hanako");
         wallet.round();
         issueAndSell(founder);
     }

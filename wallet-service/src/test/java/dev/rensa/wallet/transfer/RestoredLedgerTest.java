@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rensa.protocol.asset.AssetDefinition;
 import dev.rensa.protocol.asset.Day;
-import dev.rensa.protocol.money.Amount;
 import dev.rensa.protocol.transaction.AssetOperation;
 import dev.rensa.protocol.transaction.AssetOperation.Appoint;
 import dev.rensa.protocol.transaction.AssetOperation.Define;
@@ -76,7 +75,7 @@ class RestoredLedgerTest {
     void defineThePoints() {
         start(TestDatabase.sqlite(directory));
         cafe = wallet.faucet();
-        customer = wallet.wallets().create("hanako").wallet().accounts().getFirst();
+        customer = wallet.newAccount("hanako");
         points = OutsideIssuer.definition(cafe.key(), "BONUS");
         chain.mine(2);
         wallet.round();
@@ -305,7 +304,7 @@ class RestoredLedgerTest {
         paid(pay(customer, cafe, 1, "reconciled"));
 
         // Comparing each line with each cancellation takes more signatures than one search may spend.
-        List<Order> lines = Collections.nCopies(1_100, Order.of(cafe.key(), Amount.ofMon(1)));
+        List<Order> lines = Collections.nCopies(1_100, TestOrders.coins(cafe.key(), 1));
 
         assertThatThrownBy(() -> WriterReplies.await(wallet.payAll(customer, lines, "wages")))
                 .hasMessageContaining("only 1049 mon available");
@@ -361,7 +360,7 @@ class RestoredLedgerTest {
     }
 
     private Transfer pay(Account from, Account to, long mon, String key) {
-        Order order = Order.of(to.key(), Amount.ofMon(mon)).withValidUntil(chain.height() + 25);
+        Order order = TestOrders.coins(to.key(), mon).withValidUntil(chain.height() + 25);
         return wallet.pay(from, order, key).join().transfer();
     }
 

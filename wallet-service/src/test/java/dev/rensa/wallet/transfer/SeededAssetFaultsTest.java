@@ -86,7 +86,7 @@ class SeededAssetFaultsTest {
     void shouldPayEachLineAtMostOnceAndCallExactlyThoseFinal(long seed) {
         Random random = new Random(seed);
         start(TestDatabase.sqlite(directory), 0, false);
-        holder = wallet.wallets().create("hanako").wallet().accounts().getFirst();
+        holder = wallet.newAccount("hanako");
         wallet.round();
         issuer.issue(holder.key(), 300, Day.NEVER);
         copies.add(present.copyTo(directory.resolve("first")));

@@ -3,13 +3,13 @@ package dev.rensa.wallet.transfer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rensa.protocol.crypto.PublicKey;
-import dev.rensa.protocol.money.Amount;
 import dev.rensa.protocol.transaction.CoinTransaction;
 import dev.rensa.wallet.fixture.FakeChain;
 import dev.rensa.wallet.fixture.FakeNode;
 import dev.rensa.wallet.fixture.TestDatabase;
 import dev.rensa.wallet.fixture.WalletBench;
 import dev.rensa.wallet.key.Account;
+import dev.rensa.wallet.key.TestWallets;
 import dev.rensa.wallet.key.Wallets;
 import dev.rensa.wallet.transfer.writer.WriterReplies;
 import java.io.IOException;
@@ -86,10 +86,9 @@ class SeededFaultsTest {
     void open() throws IOException {
         start(TestDatabase.sqlite(directory));
         twin = new WalletBench(Files.createDirectory(directory.resolve("twin")), chain, nodes);
-        Wallets.Created created = wallet.wallets().create("shop");
+        Wallets.Created created = TestWallets.create(wallet.wallets(), "shop");
         payer = created.wallet().accounts().getFirst();
-        twinPayer = twin.wallets()
-                .importMnemonic("office", created.mnemonic())
+        twinPayer = TestWallets.importMnemonic(twin.wallets(), "office", created.mnemonic())
                 .accounts()
                 .getFirst();
         chain.fund(payer.key(), 1_000_000_000);
@@ -179,7 +178,7 @@ class SeededFaultsTest {
     }
 
     private static Order.Coins order(Random random) {
-        return Order.of(RECIPIENT, Amount.ofMon(1 + random.nextInt(2)));
+        return TestOrders.coins(RECIPIENT, 1 + random.nextInt(2));
     }
 
     private Stream<Transfer> transfers() {

@@ -54,12 +54,7 @@ class TransferCostTest {
         try (WalletBench wallet = new WalletBench(
                 calls.countedOn(database.source()), directory, chain, List.of(node), store -> store, stopped)) {
             Account payer = wallet.faucet();
-            PublicKey shop = wallet.wallets()
-                    .create("shop")
-                    .wallet()
-                    .accounts()
-                    .getFirst()
-                    .key();
+            PublicKey shop = wallet.newAccount("shop").key();
             wallet.round();
             payInOneBlock(wallet, payer, shop, 1);
             calls.rows.set(0);

@@ -69,8 +69,7 @@ class TransferFeedTest {
             });
             List<CompletableFuture<Acceptance>> answers = new ArrayList<>();
             for (WalletBench bench : benches) {
-                Account account =
-                        bench.wallets().create("payer").wallet().accounts().getFirst();
+                Account account = bench.newAccount("payer");
                 chain.fund(account.key(), MUCH);
                 for (int i = 0; i < 100; i++) {
                     answers.add(bench.pay(account, RECIPIENT, 1, null));
@@ -104,7 +103,7 @@ class TransferFeedTest {
         TransferFeed feed = new JdbcTransferFeed(home.open());
         try (WalletBench bench = new WalletBench(home, directory, chain, nodes)) {
             Account faucet = bench.faucet();
-            Account other = bench.wallets().create("other").wallet().accounts().getFirst();
+            Account other = bench.newAccount("other");
             chain.fund(other.key(), MUCH);
             Transfer mine = bench.pay(other, RECIPIENT, 5, "mine").join().transfer();
             for (int i = 0; i < 20; i++) {

@@ -6,13 +6,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.rensa.fixture.Patience;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PublicKey;
-import dev.rensa.protocol.money.Amount;
 import dev.rensa.service.http.ProblemException;
 import dev.rensa.wallet.access.WalletScope;
 import dev.rensa.wallet.api.caller.Caller;
 import dev.rensa.wallet.key.WalletId;
 import dev.rensa.wallet.transfer.Notice;
-import dev.rensa.wallet.transfer.Order;
+import dev.rensa.wallet.transfer.TestOrders;
 import dev.rensa.wallet.transfer.TransferEvent;
 import dev.rensa.wallet.transfer.TransferFeed;
 import dev.rensa.wallet.transfer.TransferId;
@@ -291,7 +290,7 @@ class TransferStreamsTest {
                 0,
                 KEY,
                 "payment",
-                Order.of(KEY, Amount.ofMon(1)),
+                TestOrders.coins(KEY, 1),
                 null,
                 "name",
                 List.of());

@@ -54,11 +54,7 @@ class TransferPresenterTest {
 
     @Test
     void shouldPutEachValueOfCoinsIntoItsField() throws IOException {
-        Order order = Order.of(SHOP, Amount.ofMon(150_000_000))
-                .withFee(Amount.ofMon(11))
-                .withValidUntil(900)
-                .withMemo("tea")
-                .expiringAt(7_000);
+        Order order = new Order.Coins(SHOP, Amount.ofMon(150_000_000), Amount.ofMon(11), 900, "tea", 7_000);
         Transaction cancellation = new TransferBody(1, SENDER, 5, SENDER, Amount.ofMon(1), Amount.ofMon(13), 901, "")
                 .sign(KEY, chain.network(), new byte[32]);
 
@@ -104,7 +100,7 @@ class TransferPresenterTest {
 
     private ObjectNode view(String kind, Order order, Transaction signed, List<Obstacle> obstacles) throws IOException {
         Nodes nodes = new Nodes(
-                List.of(new FakeNode("a", chain)), new NodesPolicy(false, null, OwnNodes.FIRST), new TestClock());
+                () -> List.of(new FakeNode("a", chain)), new NodesPolicy(false, null, OwnNodes.FIRST), new TestClock());
         nodes.refresh();
         Transfer transfer = new Transfer(
                 ID,

@@ -59,7 +59,7 @@ final class Cafe implements AutoCloseable {
         this.directory = directory;
         shop = replica(database);
         issuer = shop.wallet.faucet();
-        hanako = shop.wallet.wallets().create("hanako").wallet().accounts().getFirst();
+        hanako = shop.wallet.newAccount("hanako");
         points = OutsideIssuer.definition(issuer.key(), "POINT");
         card = shop.cards.create(hanako.wallet(), "local").secret().code();
         till = till(BAKERY, "till 1", 1_000, 100);

@@ -42,7 +42,7 @@ class ForwardedEarningsTest {
         cafe = new Cafe(TestDatabase.sqlite(directory), directory, FakeChain.quorum());
         cafe.shop.register(cafe.till);
         new JdbcValidityStore(cafe.shop.wallet.database()).save(cafe.points.id(), new Validity(0, 30, false));
-        fresh = cafe.shop.wallet.wallets().create("fresh").wallet().accounts().getFirst();
+        fresh = cafe.shop.wallet.newAccount("fresh");
     }
 
     @AfterEach
@@ -91,8 +91,7 @@ class ForwardedEarningsTest {
     @ParameterizedTest
     @CsvSource({"true, false", "false, false", "false, true"})
     void shouldNotRepeatWhatAFormerIssuerHasGiven(boolean isForwarded, boolean hasReadBlocks) {
-        Account next =
-                cafe.shop.wallet.wallets().create("next").wallet().accounts().getFirst();
+        Account next = cafe.shop.wallet.newAccount("next");
         pay();
         if (isForwarded) {
             recover(cafe.hanako.key(), fresh.key());

@@ -463,6 +463,6 @@ class RecoveringShopTest {
     }
 
     private Account account(String label) {
-        return cafe.shop.wallet.wallets().create(label).wallet().accounts().getFirst();
+        return cafe.shop.wallet.newAccount(label);
     }
 }

@@ -113,7 +113,9 @@ class SaleCallsTest {
     void shouldFindANewSymbolBeforeItsBlockIsFollowed() {
         FakeChain chain = FakeChain.development();
         Nodes nodes = new Nodes(
-                List.of(new FakeNode("b", chain)), new NodesPolicy(false, null, OwnNodes.FIRST), Clock.systemUTC());
+                () -> List.of(new FakeNode("b", chain)),
+                new NodesPolicy(false, null, OwnNodes.FIRST),
+                Clock.systemUTC());
         nodes.refresh();
         Assets assets = new Assets(nodes);
         assertThat(assets.definition("POINT")).isEmpty();

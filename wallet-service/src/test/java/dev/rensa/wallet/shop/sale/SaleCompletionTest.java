@@ -22,6 +22,7 @@ import dev.rensa.wallet.fixture.AssetClient;
 import dev.rensa.wallet.fixture.FakeChain;
 import dev.rensa.wallet.fixture.TestDatabase;
 import dev.rensa.wallet.key.Account;
+import dev.rensa.wallet.key.TestWallets;
 import dev.rensa.wallet.key.Wallet;
 import dev.rensa.wallet.node.Assets;
 import dev.rensa.wallet.policy.AssetLimits;
@@ -324,7 +325,7 @@ class SaleCompletionTest {
 
     @Test
     void shouldGivePromisedPointsAfterAHandOverWithinAWallet() {
-        Wallet owner = cafe.shop.wallet.wallets().create("owner").wallet();
+        Wallet owner = TestWallets.create(cafe.shop.wallet.wallets(), "owner").wallet();
         Account first = owner.accounts().getFirst();
         Account second = cafe.shop.wallet.wallets().addAccount(owner, null);
         cafe.shop.carryOut(cafe.issuer, new HandOver(cafe.points.id(), first.key(), ""));

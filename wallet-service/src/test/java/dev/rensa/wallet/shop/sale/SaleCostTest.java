@@ -213,7 +213,7 @@ class SaleCostTest {
     }
 
     private static Account account(Cafe cafe, String name) {
-        return cafe.shop.wallet.wallets().create(name).wallet().accounts().getFirst();
+        return cafe.shop.wallet.newAccount(name);
     }
 
     private static ShopBench withStoppedClock(TestDatabase database, Path directory, FakeChain chain) {

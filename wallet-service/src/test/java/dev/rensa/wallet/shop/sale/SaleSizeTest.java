@@ -98,7 +98,7 @@ class SaleSizeTest {
     }
 
     private static Account account(Cafe cafe, String name) {
-        return cafe.shop.wallet.wallets().create(name).wallet().accounts().getFirst();
+        return cafe.shop.wallet.newAccount(name);
     }
 
     private static void sell(Cafe cafe, List<Sales.Charge> charges) {

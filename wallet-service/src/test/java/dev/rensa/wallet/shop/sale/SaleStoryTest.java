@@ -54,7 +54,7 @@ class SaleStoryTest {
     @Test
     void shouldTellShopsAndIssuersFromCustomers() {
         WalletBench bench = cafe.shop.wallet;
-        Account shop = bench.wallets().create("kiosk").wallet().accounts().getFirst();
+        Account shop = bench.newAccount("kiosk");
         cafe.shop.register(cafe.till(shop.key(), "kiosk", 1, 1));
         var businesses =
                 new BusinessWallets(new JdbcApiKeyStore(bench.database()), new Assets(bench.nodes()), bench.nodes());

@@ -64,8 +64,7 @@ class SharedEarningsTest {
         cafe.shop.register(cafe.till);
         new JdbcValidityStore(cafe.shop.wallet.database()).save(cafe.points.id(), Validity.FOREVER);
         for (String name : List.of("a", "b", "c")) {
-            Account account =
-                    cafe.shop.wallet.wallets().create(name).wallet().accounts().getFirst();
+            Account account = cafe.shop.wallet.newAccount(name);
             holders.add(account.key());
             cards.add(cafe.shop.cards.create(account.wallet(), "local").secret().code());
         }

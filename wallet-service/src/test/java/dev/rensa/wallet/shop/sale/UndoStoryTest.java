@@ -351,8 +351,7 @@ class UndoStoryTest {
     @CsvSource({"false, 40, 15", "false, 0, 15", "true, 0, 12"})
     void shouldForgiveNoSpentPointsAfterARecovery(boolean staysHere, int daysBefore, long unspent) {
         new JdbcValidityStore(cafe.shop.wallet.database()).save(cafe.points.id(), new Validity(0, 30, false));
-        Account fresh =
-                cafe.shop.wallet.wallets().create("fresh").wallet().accounts().getFirst();
+        Account fresh = cafe.shop.wallet.newAccount("fresh");
         cafe.sell("coat", 0, 50);
         cafe.sell("scarf", 140, 0);
         cafe.passDays(1 + daysBefore);
@@ -373,8 +372,7 @@ class UndoStoryTest {
     @Test
     void shouldForgiveNothingOfALotThatTheNewAccountNeverHad() {
         new JdbcValidityStore(cafe.shop.wallet.database()).save(cafe.points.id(), new Validity(0, 30, false));
-        Account fresh =
-                cafe.shop.wallet.wallets().create("fresh").wallet().accounts().getFirst();
+        Account fresh = cafe.shop.wallet.newAccount("fresh");
         cafe.shop.carryOut(cafe.issuer, refund(cafe.sell("hat", 200, 0), cafe.hanako.key(), 60));
         cafe.sell("coat", 0, 50);
         cafe.sell("scarf", 50, 0);
@@ -389,8 +387,7 @@ class UndoStoryTest {
     @Test
     void shouldForgiveTheExpiredPointsOfBothCardsThatARecoveryHasJoined() {
         new JdbcValidityStore(cafe.shop.wallet.database()).save(cafe.points.id(), new Validity(0, 30, false));
-        Account second =
-                cafe.shop.wallet.wallets().create("second").wallet().accounts().getFirst();
+        Account second = cafe.shop.wallet.newAccount("second");
         var card = cafe.shop.cards.create(second.wallet(), "local").secret().code();
         cafe.sell("coat", 0, 50);
         cafe.shop.sales.charge(new Sales.Charge(cafe.till, "hat", card, cafe.points, 0, 30));

@@ -18,6 +18,7 @@ import dev.rensa.wallet.fixture.OutsideIssuer;
 import dev.rensa.wallet.fixture.TestDatabase;
 import dev.rensa.wallet.fixture.WalletBench;
 import dev.rensa.wallet.key.Account;
+import dev.rensa.wallet.key.TestWallets;
 import dev.rensa.wallet.node.Assets;
 import dev.rensa.wallet.received.ReceivedStore;
 import dev.rensa.wallet.store.JdbcPaymentLists;
@@ -125,7 +126,9 @@ class SettlementsTest {
     }
 
     private void watchTheShop() {
-        shop = bench.wallets().watch("shop", List.of(SHOP)).accounts().getFirst();
+        shop = TestWallets.watch(bench.wallets(), "shop", List.of(SHOP))
+                .accounts()
+                .getFirst();
         received.requestSearch(chain.network());
         bench.round();
     }

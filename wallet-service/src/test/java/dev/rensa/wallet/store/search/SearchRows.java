@@ -22,6 +22,7 @@ import dev.rensa.wallet.store.record.StoredTransfer;
 import dev.rensa.wallet.store.record.TransferRows;
 import dev.rensa.wallet.transfer.FollowedBlock;
 import dev.rensa.wallet.transfer.Order;
+import dev.rensa.wallet.transfer.TestOrders;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferId;
 import dev.rensa.wallet.transfer.TransferState;
@@ -109,7 +110,7 @@ final class SearchRows {
     private static Transfer transfer(int n) {
         Order order = isAsset(n)
                 ? new Order.Assets(OperationList.of(Map.of(POINT.id(), POINT), operations(n), 0), Amount.ZERO, "")
-                : Order.of(key(n), Amount.ofMon(1)).withMemo(memo(n));
+                : TestOrders.coins(key(n), 1, memo(n));
         return new Transfer(
                 new TransferId(transferId(n)),
                 new Transfer.Payer(SearchTest.NETWORK, wallet(n), 0, key(0)),

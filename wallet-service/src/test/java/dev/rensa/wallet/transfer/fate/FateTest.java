@@ -86,7 +86,7 @@ class FateTest {
             """)
     void shouldDecide(String finding, String forgotten, String words, String verdict) {
         Set<String> facts = Set.of(words.split(" "));
-        Order coins = Order.of(OTHER, Amount.ofMon(5)).expiringAt(EXPIRY);
+        Order coins = new Order.Coins(OTHER, Amount.ofMon(5), Amount.ZERO, 0, "", EXPIRY);
         List<AssetOperation> issue = List.of(new Issue(POINTS.id(), OTHER, Day.NEVER, 5, ""));
         Order points = new Order.Assets(OperationList.of(Map.of(POINTS.id(), POINTS), issue, EXPIRY), Amount.ZERO, "");
 

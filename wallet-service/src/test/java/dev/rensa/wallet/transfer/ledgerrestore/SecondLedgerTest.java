@@ -69,8 +69,7 @@ class SecondLedgerTest {
         database = database(directory);
         wallet = new WalletBench(database, directory, chain, List.of(node));
         cafe = wallet.faucet();
-        customer =
-                wallet.wallets().create("hanako").wallet().accounts().getFirst().key();
+        customer = wallet.newAccount("hanako").key();
         points = OutsideIssuer.definition(cafe.key(), "BONUS");
         chain.fund(cafe.key(), Amount.ofCoins(100).mon());
         wallet.round();

@@ -10,6 +10,7 @@ import dev.rensa.wallet.fixture.FakeChain;
 import dev.rensa.wallet.fixture.FakeNode;
 import dev.rensa.wallet.fixture.WalletBench;
 import dev.rensa.wallet.key.Account;
+import dev.rensa.wallet.key.TestWallets;
 import dev.rensa.wallet.key.WalletId;
 import dev.rensa.wallet.received.ReceivedStore;
 import java.nio.file.Path;
@@ -36,7 +37,8 @@ class AccountSearchTest {
             chain.fund(early.publicKey(), 50);
             chain.fund(late.publicKey(), 50);
             ReceivedStore store = new ReceivedStore(bench.database());
-            WalletId wallet = bench.wallets().importMnemonic("again", words).id();
+            WalletId wallet =
+                    TestWallets.importMnemonic(bench.wallets(), "again", words).id();
             store.requestAccountSearch(wallet);
             AccountSearch search = new AccountSearch(bench.wallets(), store, bench.nodes(), Progress.monotonic());
 

@@ -51,7 +51,7 @@ class AssetTroubleTest {
     void open() {
         database = TestDatabase.sqlite(directory);
         wallet = new WalletBench(database, directory, chain, List.of(node));
-        account = wallet.wallets().create("cafe").wallet().accounts().getFirst();
+        account = wallet.newAccount("cafe");
         client = new AssetClient(wallet, account);
         own = OutsideIssuer.definition(account.key(), "POINT");
         chain.fund(account.key(), Amount.ofCoins(1).mon());

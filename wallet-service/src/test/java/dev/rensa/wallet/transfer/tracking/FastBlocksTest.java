@@ -176,11 +176,7 @@ class FastBlocksTest {
 
     private List<Account> customers(int count) {
         List<Account> customers = IntStream.range(0, count)
-                .mapToObj(number -> bench.wallets()
-                        .create("customer " + number)
-                        .wallet()
-                        .accounts()
-                        .getFirst())
+                .mapToObj(number -> bench.newAccount("customer " + number))
                 .toList();
         customers.forEach(each -> chain.fund(each.key(), 1_000_000));
         bench.round();

@@ -36,6 +36,7 @@ import dev.rensa.wallet.node.NodeState;
 import dev.rensa.wallet.shop.order.AssetOrders;
 import dev.rensa.wallet.transfer.NoticeType;
 import dev.rensa.wallet.transfer.Order;
+import dev.rensa.wallet.transfer.TestOrders;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferRefusedException;
 import dev.rensa.wallet.transfer.TransferRequest;
@@ -359,7 +360,7 @@ class LyingNodeTest {
         honest.setDown(true);
         lie = (_, answer) -> withNonce(answer, 1_000_000);
         TransferRequest request = new TransferRequest(
-                chain.network(), cafe, Order.of(customer.key(), Amount.ofMon(1)), null, "", Transition.CLIENT);
+                chain.network(), cafe, TestOrders.coins(customer.key(), 1), null, "", Transition.CLIENT);
         AccountView claim = (AccountView) withNonce(wallet.account(cafe.key()), 1_000_000);
         Transfer transfer = WriterReplies.await(wallet.engine().writer().accept(request, claim))
                 .transfer();
@@ -461,12 +462,7 @@ class LyingNodeTest {
         wallet = new WalletBench(home, chain, List.of(honest));
         wallet.round();
         TransferRequest request = new TransferRequest(
-                chain.network(),
-                wallet.faucet(),
-                Order.of(customer.key(), Amount.ofMon(1)),
-                null,
-                "",
-                Transition.CLIENT);
+                chain.network(), wallet.faucet(), TestOrders.coins(customer.key(), 1), null, "", Transition.CLIENT);
 
         Transfer transfer = WriterReplies.await(wallet.engine().writer().accept(request, (AccountView)
                         withNonce(wallet.account(cafe.key()), 0)))
@@ -497,7 +493,7 @@ class LyingNodeTest {
 
     private TransferRequest coin(String key) {
         return new TransferRequest(
-                chain.network(), cafe, Order.of(customer.key(), Amount.ofMon(1)), key, "", Transition.CLIENT);
+                chain.network(), cafe, TestOrders.coins(customer.key(), 1), key, "", Transition.CLIENT);
     }
 
     private TransactionId sell(AssetId asset) {
@@ -565,8 +561,8 @@ class LyingNodeTest {
 
     /** Coins and points that wait in the mempool, with or without deadlines. */
     private List<Transfer> submitted(long validUntilMillis) {
-        Order coins = Order.of(customer.key(), Amount.ofMon(1))
-                .withValidUntil(validUntilMillis == 0 ? 0 : chain.height() + 2);
+        Order coins =
+                TestOrders.coins(customer.key(), 1).withValidUntil(validUntilMillis == 0 ? 0 : chain.height() + 2);
         List<Transfer> transfers = List.of(
                 wallet.pay(cafe, coins, null).join().transfer(),
                 new AssetClient(wallet, cafe).request("points", validUntilMillis, issue()));
@@ -587,7 +583,7 @@ class LyingNodeTest {
     private void start(List<FakeProofs> nodes) {
         wallet = new WalletBench(TestDatabase.sqlite(directory), directory, chain, nodes, store -> store, clock);
         cafe = wallet.faucet();
-        customer = wallet.wallets().create("hanako").wallet().accounts().getFirst();
+        customer = wallet.newAccount("hanako");
         points = OutsideIssuer.definition(cafe.key(), "BONUS");
         chain.fund(cafe.key(), Amount.ofCoins(100).mon());
         wallet.round();

@@ -9,7 +9,7 @@ import dev.rensa.wallet.fixture.FakeNode;
 import dev.rensa.wallet.fixture.ScriptedNode;
 import dev.rensa.wallet.fixture.WalletBench;
 import dev.rensa.wallet.key.Account;
-import dev.rensa.wallet.transfer.Order;
+import dev.rensa.wallet.transfer.TestOrders;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferEvent;
 import dev.rensa.wallet.transfer.TransferState;
@@ -134,10 +134,7 @@ class NonceGapFillerTest {
     }
 
     private Transfer pay(String key, Amount fee, long validUntil) {
-        return bench.pay(
-                        faucet,
-                        Order.of(RECIPIENT, Amount.ofMon(5)).withFee(fee).withValidUntil(validUntil),
-                        key)
+        return bench.pay(faucet, TestOrders.coins(RECIPIENT, 5).withFee(fee).withValidUntil(validUntil), key)
                 .join()
                 .transfer();
     }

@@ -206,7 +206,7 @@ class OverdueTransfersTest {
     }
 
     private Order.Coins order() {
-        return Order.of(SHOP, Amount.ofMon(5)).withValidUntil(36_000).expiringAt(clock.millis() + HOUR.toMillis());
+        return new Order.Coins(SHOP, Amount.ofMon(5), Amount.ZERO, 36_000, "", clock.millis() + HOUR.toMillis());
     }
 
     private Transfer submitted(Order order) {

@@ -99,7 +99,7 @@ class FailoverTest {
     void shouldNotRefuseAForgottenRequestForLackOfFundsAtAReplicaThatDoesNotServeItsAccount() {
         Account payer;
         try (WalletBench before = bench()) {
-            payer = before.wallets().create("till").wallet().accounts().getFirst();
+            payer = before.newAccount("till");
             chain.fund(payer.key(), 11);
             before.round();
             before.pay(payer, RECIPIENT, 1, "first").join();

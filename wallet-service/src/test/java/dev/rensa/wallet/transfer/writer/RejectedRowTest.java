@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rensa.protocol.crypto.PublicKey;
-import dev.rensa.protocol.money.Amount;
 import dev.rensa.service.database.RejectedRowException;
 import dev.rensa.wallet.fixture.FakeChain;
 import dev.rensa.wallet.fixture.FakeNode;
@@ -13,7 +12,7 @@ import dev.rensa.wallet.fixture.TestDatabase;
 import dev.rensa.wallet.fixture.WalletBench;
 import dev.rensa.wallet.key.Account;
 import dev.rensa.wallet.transfer.Acceptance;
-import dev.rensa.wallet.transfer.Order;
+import dev.rensa.wallet.transfer.TestOrders;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferRefusedException;
 import dev.rensa.wallet.transfer.TransferState;
@@ -48,8 +47,7 @@ class RejectedRowTest {
             suspension.suspend();
             for (int i = 0; i < 40; i++) {
                 String memo = i == 20 ? "unfit" : "memo";
-                answers.add(
-                        bench.pay(faucet, Order.of(RECIPIENT, Amount.ofMon(1)).withMemo(memo), "key-" + i));
+                answers.add(bench.pay(faucet, TestOrders.coins(RECIPIENT, 1, memo), "key-" + i));
             }
             suspension.resume();
 
@@ -65,18 +63,15 @@ class RejectedRowTest {
     void shouldNotRefuseWhatItPaysWhenTheOthersOfTheBatchFall() {
         TestDatabase database = rejectingUnfitMemos();
         try (WalletBench bench = new WalletBench(database, directory, chain, List.of(new FakeNode("a", chain)))) {
-            Account payer = bench.wallets().create("till").wallet().accounts().getFirst();
+            Account payer = bench.newAccount("till");
             chain.fund(payer.key(), 100);
             bench.round();
             CompletableFuture<Void> free = new CompletableFuture<>();
             var _ = bench.engine().writer().submit(chain.network(), state -> free.join());
 
-            CompletableFuture<Acceptance> unfit =
-                    bench.pay(payer, Order.of(RECIPIENT, Amount.ofMon(100)).withMemo("unfit"), "unfit");
-            CompletableFuture<Acceptance> good =
-                    bench.pay(payer, Order.of(RECIPIENT, Amount.ofMon(60)).withMemo("good"), "good");
-            CompletableFuture<Acceptance> tooMuch =
-                    bench.pay(payer, Order.of(RECIPIENT, Amount.ofMon(50)).withMemo("more"), "more");
+            CompletableFuture<Acceptance> unfit = bench.pay(payer, TestOrders.coins(RECIPIENT, 100, "unfit"), "unfit");
+            CompletableFuture<Acceptance> good = bench.pay(payer, TestOrders.coins(RECIPIENT, 60, "good"), "good");
+            CompletableFuture<Acceptance> tooMuch = bench.pay(payer, TestOrders.coins(RECIPIENT, 50, "more"), "more");
             free.complete(null);
 
             assertThatThrownBy(unfit::join).cause().isInstanceOf(RejectedRowException.class);

@@ -82,7 +82,7 @@ class ReplicasTest {
     void shouldFindTheRequestsOfSeveralSendersByTheirOwnNonces() {
         try (WalletBench wallet = bench(database)) {
             Account faucet = wallet.faucet();
-            Account till = wallet.wallets().create("till").wallet().accounts().getFirst();
+            Account till = wallet.newAccount("till");
             chain.fund(till.key(), 100);
             wallet.round();
             Transfer earlier =
@@ -143,7 +143,7 @@ class ReplicasTest {
     void shouldPromiseNoMoreThanThereIsWhereTheOtherReplicaHoldsTheAccount() {
         try (WalletBench holder = bench(database);
                 WalletBench asked = bench(database)) {
-            Account payer = holder.wallets().create("till").wallet().accounts().getFirst();
+            Account payer = holder.newAccount("till");
             chain.fund(payer.key(), 100);
             holder.round();
             Transfer first = holder.pay(payer, RECIPIENT, 30, "first").join().transfer();

@@ -41,8 +41,8 @@ class RobustnessTest {
     @Test
     void shouldLookAfterTheOtherSendersWhenOneFails() {
         try (WalletBench bench = new WalletBench(directory, chain, List.of(node))) {
-            Account sick = bench.wallets().create("sick").wallet().accounts().getFirst();
-            Account well = bench.wallets().create("well").wallet().accounts().getFirst();
+            Account sick = bench.newAccount("sick");
+            Account well = bench.newAccount("well");
             chain.fund(sick.key(), 100);
             chain.fund(well.key(), 100);
             bench.round();

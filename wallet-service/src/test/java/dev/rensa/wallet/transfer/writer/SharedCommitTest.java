@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rensa.protocol.crypto.PublicKey;
-import dev.rensa.protocol.money.Amount;
 import dev.rensa.wallet.fixture.FakeChain;
 import dev.rensa.wallet.fixture.FakeNode;
 import dev.rensa.wallet.fixture.TestDatabase;
@@ -13,6 +12,7 @@ import dev.rensa.wallet.key.Account;
 import dev.rensa.wallet.problem.WalletProblem;
 import dev.rensa.wallet.transfer.Acceptance;
 import dev.rensa.wallet.transfer.Order;
+import dev.rensa.wallet.transfer.TestOrders;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferEvent;
 import dev.rensa.wallet.transfer.TransferRefusedException;
@@ -133,10 +133,10 @@ public class SharedCommitTest {
 
     @Test
     void shouldKeepTheOthersInOneCommitWhenACompanionRefuses() {
-        Account limited = bench.wallets().create("limited").wallet().accounts().getFirst();
+        Account limited = bench.newAccount("limited");
         chain.fund(limited.key(), 100);
         bench.round();
-        Order order = Order.of(RECIPIENT, Amount.ofMon(50));
+        Order order = TestOrders.coins(RECIPIENT, 50);
         TransferRequest excess = new TransferRequest(chain.network(), limited, order, "x", "hash", Transition.CLIENT)
                 .with(_ -> {
                     throw new TransferRefusedException(WalletProblem.TILL_LIMIT, "above the limit");

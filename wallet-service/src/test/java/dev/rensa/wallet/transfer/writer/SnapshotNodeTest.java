@@ -8,6 +8,7 @@ import dev.rensa.wallet.fixture.FakeNode;
 import dev.rensa.wallet.fixture.TestDatabase;
 import dev.rensa.wallet.fixture.WalletBench;
 import dev.rensa.wallet.key.Account;
+import dev.rensa.wallet.key.TestWallets;
 import dev.rensa.wallet.key.WalletId;
 import dev.rensa.wallet.received.ReceivedPayment;
 import dev.rensa.wallet.received.ReceivedStore;
@@ -166,7 +167,8 @@ public class SnapshotNodeTest {
 
     @Test
     void shouldFindWhatCameInOnceANodeHasTheBlocks() {
-        WalletId till = bench.wallets().watch("till", List.of(WATCHED)).id();
+        WalletId till =
+                TestWallets.watch(bench.wallets(), "till", List.of(WATCHED)).id();
         bench.pay(faucet, WATCHED, 1, "missing").join();
         bench.lookUntil(() -> chain.mempoolSize() == 1);
         returnAfterASnapshot();

@@ -6,6 +6,7 @@ import dev.rensa.protocol.transaction.AssetBody;
 import dev.rensa.protocol.transaction.OperationKind;
 import dev.rensa.wallet.access.Till;
 import dev.rensa.wallet.key.Account;
+import dev.rensa.wallet.key.TestWallets;
 import dev.rensa.wallet.shop.card.CardCode;
 import dev.rensa.wallet.shop.sale.Sale;
 import dev.rensa.wallet.shop.sale.SaleRefund;
@@ -59,7 +60,7 @@ final class Cashiers {
 
     private PublicKey partner(String digits) {
         PublicKey shop = PublicKey.fromHex(digits.repeat(32));
-        town.service.shop.wallet.wallets().watch("partner " + digits, List.of(shop));
+        TestWallets.watch(town.service.shop.wallet.wallets(), "partner " + digits, List.of(shop));
         return shop;
     }
 

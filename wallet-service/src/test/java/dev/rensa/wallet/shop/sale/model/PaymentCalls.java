@@ -11,6 +11,7 @@ import dev.rensa.protocol.transaction.AssetOperation.Send;
 import dev.rensa.wallet.asset.Placeholders;
 import dev.rensa.wallet.fixture.WalletBench;
 import dev.rensa.wallet.key.Account;
+import dev.rensa.wallet.key.TestWallets;
 import dev.rensa.wallet.key.WalletId;
 import dev.rensa.wallet.node.AccountViews;
 import dev.rensa.wallet.node.Assets;
@@ -88,7 +89,7 @@ final class PaymentCalls {
 
     /** Leaves out the search for further accounts, which derives a thousand keys. */
     void importWords(String label, Mnemonic words) {
-        wallet.wallets().importMnemonic(label, words);
+        TestWallets.importMnemonic(wallet.wallets(), label, words);
         new ReceivedStore(wallet.database()).requestSearch(network);
     }
 

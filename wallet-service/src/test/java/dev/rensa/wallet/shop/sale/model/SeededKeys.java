@@ -2,6 +2,7 @@ package dev.rensa.wallet.shop.sale.model;
 
 import dev.rensa.wallet.fixture.WalletBench;
 import dev.rensa.wallet.key.MasterSecret;
+import dev.rensa.wallet.key.TestWallets;
 import dev.rensa.wallet.key.Vault;
 import dev.rensa.wallet.key.Wallets;
 import dev.rensa.wallet.store.JdbcVaultStore;
@@ -51,7 +52,7 @@ final class SeededKeys {
     }
 
     Wallets.Created createWallet(WalletBench bench, String label) {
-        return new Wallets(new JdbcWalletStore(bench.database()), bench.vault(), random, Clock.systemUTC())
-                .create(label);
+        return TestWallets.create(
+                new Wallets(new JdbcWalletStore(bench.database()), bench.vault(), random, Clock.systemUTC()), label);
     }
 }
