@@ -74,14 +74,11 @@ public final class Conversion {
         alone("this start has changed nothing", patient -> {
             requireSpace(patient, freeBytes);
             patient.write(sql -> {
-                if (hasTable(sql, "transfer") && hasTable(sql, "received_payment")) {
-                    OldRow.check(sql, "transfer", OldTransfers::transfer);
-                    OldRow.check(sql, "received_payment", OldReceived::payment);
+                if (hasTable(sql, "transfer") && hasTable(sql, "received_event")) {
+                    DamageCheck.ofRows(sql);
                 }
                 if (hasTable(sql, "packed_segment")) {
-                    sql.forEach(
-                            "SELECT id, data FROM packed_segment",
-                            row -> SegmentFormat.expand(row.getLong(1), row.getBytes(2)));
+                    DamageCheck.ofSegments(sql);
                 }
             });
         });

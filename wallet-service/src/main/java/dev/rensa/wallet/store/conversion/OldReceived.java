@@ -33,16 +33,8 @@ final class OldReceived {
             received.add(payment);
             int orphanings = 0;
             for (OldRow event : old.events()) {
-                ReceivedState state = ReceivedState.ofCode(event.text("state"));
-                orphanings += state == ReceivedState.ORPHANED ? 1 : 0;
-                ReceivedStep step = new ReceivedStep(
-                        state,
-                        event.integer("version"),
-                        orphanings,
-                        event.number("height"),
-                        event.integer("position"),
-                        BlockHash.fromHex(event.text("block")),
-                        event.number("block_at"));
+                ReceivedStep step = step(event, orphanings);
+                orphanings = step.orphanings();
                 events.put(
                         event.number("seq"),
                         new LogEntry.Received(
@@ -60,6 +52,18 @@ final class OldReceived {
         ReceivedRows.insert(sql, received);
         sql.batch("UPDATE received SET orphanings = ?" + ReceivedRows.BY_ID + " = ?", orphaned, row -> row);
         EventLog.insert(sql, events);
+    }
+
+    static ReceivedStep step(OldRow event, int earlierOrphanings) {
+        ReceivedState state = ReceivedState.ofCode(event.text("state"));
+        return new ReceivedStep(
+                state,
+                event.integer("version"),
+                earlierOrphanings + (state == ReceivedState.ORPHANED ? 1 : 0),
+                event.number("height"),
+                event.integer("position"),
+                BlockHash.fromHex(event.text("block")),
+                event.number("block_at"));
     }
 
     static ReceivedPayment payment(OldRow row) {

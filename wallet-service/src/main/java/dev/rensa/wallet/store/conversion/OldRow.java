@@ -8,7 +8,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -22,20 +21,8 @@ record OldRow(Map<String, Object> values) {
         return sql.queryWithFreshPlan(query, mapper(), parameters);
     }
 
-    /** Parses each payment of a table, and names the first one that is damaged. */
-    static void check(Sql sql, String table, Consumer<OldRow> parser) throws SQLException {
-        Sql.RowMapper<OldRow> mapper = mapper();
-        sql.forEach("SELECT * FROM " + table, row -> {
-            try {
-                parser.accept(mapper.map(row));
-            } catch (RuntimeException e) {
-                throw new SQLException("payment " + row.getString("id") + " in the table " + table + " is damaged", e);
-            }
-        });
-    }
-
     /** Reads the rows of one result. */
-    private static Sql.RowMapper<OldRow> mapper() {
+    static Sql.RowMapper<OldRow> mapper() {
         // Asking SQLite for a label costs as much as reading a value.
         List<String> labels = new ArrayList<>();
         return row -> {

@@ -43,13 +43,7 @@ final class OldTransfers {
             Transfer transfer = transfer(payment.row());
             List<TransferEvent> history = new ArrayList<>();
             for (OldRow event : payment.events()) {
-                TransferEvent step = new TransferEvent(
-                        transfer.id(),
-                        event.integer("version"),
-                        event.number("at"),
-                        TransferState.ofCode(event.text("state")),
-                        event.text("actor"),
-                        event.text("cause"));
+                TransferEvent step = step(transfer.id(), event);
                 history.add(step);
                 events.put(
                         event.number("seq"),
@@ -90,6 +84,16 @@ final class OldTransfers {
         payments.forEach(payment -> value.apply(payment)
                 .ifPresent(number -> rows.add(Sql.values(number, payment.row().text("id")))));
         sql.batch("UPDATE sent SET " + column + " = ? WHERE id = unhex(?)", rows, row -> row);
+    }
+
+    static TransferEvent step(TransferId transfer, OldRow event) {
+        return new TransferEvent(
+                transfer,
+                event.integer("version"),
+                event.number("at"),
+                TransferState.ofCode(event.text("state")),
+                event.text("actor"),
+                event.text("cause"));
     }
 
     static Transfer transfer(OldRow row) {

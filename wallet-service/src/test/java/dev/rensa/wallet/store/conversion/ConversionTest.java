@@ -156,11 +156,18 @@ class ConversionTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"transfer, raw", "received_payment, operations"})
-    void shouldNameADamagedPaymentWhileTheOldTablesRemain(String table, String column) {
-        String id = database.first("SELECT MAX(id) FROM " + table, row -> row.getString(1))
+    @CsvSource({
+        "transfer, id, raw",
+        "transfer_event, transfer_id, state",
+        "former_transaction, transfer_id, raw",
+        "received_payment, id, operations",
+        "received_payment, id, request_id",
+        "received_event, payment_id, block"
+    })
+    void shouldNameADamagedPaymentWhileTheOldTablesRemain(String table, String key, String column) {
+        String id = database.first("SELECT MAX(" + key + ") FROM " + table, row -> row.getString(1))
                 .orElseThrow();
-        database.update("UPDATE " + table + " SET " + column + " = '00' WHERE id = ?", id);
+        database.update("UPDATE " + table + " SET " + column + " = 'xx' WHERE " + key + " = ?", id);
 
         assertThatThrownBy(() -> start(source)).hasMessageContaining("payment " + id + " in the table " + table);
 
