@@ -14,11 +14,10 @@ final class DamageCheck {
     /** Parses the payments that are not packed, and their events. All releases have the columns that this needs. */
     static void ofRows(Sql sql) throws SQLException {
         parse(sql, "transfer", "id", OldTransfers::transfer);
-        parse(
-                sql,
-                "transfer_event",
-                "transfer_id",
-                row -> OldTransfers.step(new TransferId(row.text("transfer_id")), row));
+        parse(sql, "transfer_event", "transfer_id", row -> {
+            OldTransfers.step(new TransferId(row.text("transfer_id")), row);
+            row.eventNumber();
+        });
         parse(sql, "former_transaction", "transfer_id", row -> parseHex(row, "transaction_id", "raw"));
         parse(sql, "received_payment", "id", row -> {
             OldReceived.payment(row);

@@ -36,7 +36,7 @@ final class OldReceived {
                 ReceivedStep step = step(event, orphanings);
                 orphanings = step.orphanings();
                 events.put(
-                        event.number("seq"),
+                        event.eventNumber(),
                         new LogEntry.Received(
                                 payment.network(),
                                 payment.id(),

@@ -12,7 +12,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A row of an old table or of a segment.
+ * A row of an old table or of a segment. Reading a value as another type fails, because SQLite accepts any type.
  *
  * @param values a text or a number for each column that is not NULL
  */
@@ -50,7 +50,8 @@ record OldRow(Map<String, Object> values) {
 
     /** Null for NULL. */
     <T> @Nullable T parsed(String column, Function<String, T> parser) {
-        return values.get(column) instanceof String text ? parser.apply(text) : null;
+        String text = optionalText(column);
+        return text == null ? null : parser.apply(text);
     }
 
     String text(String column) {
@@ -59,7 +60,12 @@ record OldRow(Map<String, Object> values) {
 
     @Nullable
     Long optionalNumber(String column) {
-        return values.get(column) instanceof Number number ? number.longValue() : null;
+        Number number = (Number) values.get(column);
+        return number == null ? null : number.longValue();
+    }
+
+    long eventNumber() {
+        return Objects.requireNonNull(optionalNumber("seq"), "seq");
     }
 
     /** 0 for NULL. */

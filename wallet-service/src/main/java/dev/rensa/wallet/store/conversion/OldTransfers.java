@@ -46,7 +46,7 @@ final class OldTransfers {
                 TransferEvent step = step(transfer.id(), event);
                 history.add(step);
                 events.put(
-                        event.number("seq"),
+                        event.eventNumber(),
                         new LogEntry.Sent(
                                 transfer.id(),
                                 step.version(),
@@ -72,7 +72,7 @@ final class OldTransfers {
                 "restored_seq",
                 payment -> payment.events().stream()
                         .filter(event -> StepKind.RESTORED.matches(event.text("cause")))
-                        .map(event -> event.number("seq"))
+                        .map(OldRow::eventNumber)
                         .findFirst());
     }
 

@@ -157,17 +157,18 @@ class ConversionTest {
 
     @ParameterizedTest
     @CsvSource({
-        "transfer, id, raw",
-        "transfer_event, transfer_id, state",
-        "former_transaction, transfer_id, raw",
-        "received_payment, id, operations",
-        "received_payment, id, request_id",
-        "received_event, payment_id, block"
+        "transfer, id, raw = 'xx'",
+        "transfer_event, transfer_id, state = 'xx'",
+        "transfer_event, transfer_id, seq = NULL",
+        "former_transaction, transfer_id, raw = 'xx'",
+        "received_payment, id, operations = 'xx'",
+        "received_payment, id, request_id = 'xx'",
+        "received_event, payment_id, block = 'xx'"
     })
-    void shouldNameADamagedPaymentWhileTheOldTablesRemain(String table, String key, String column) {
+    void shouldNameADamagedPaymentWhileTheOldTablesRemain(String table, String key, String damage) {
         String id = database.first("SELECT MAX(" + key + ") FROM " + table, row -> row.getString(1))
                 .orElseThrow();
-        database.update("UPDATE " + table + " SET " + column + " = 'xx' WHERE " + key + " = ?", id);
+        database.update("UPDATE " + table + " SET " + damage + " WHERE " + key + " = ?", id);
 
         assertThatThrownBy(() -> start(source)).hasMessageContaining("payment " + id + " in the table " + table);
 
