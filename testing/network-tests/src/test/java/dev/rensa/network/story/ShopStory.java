@@ -1,5 +1,7 @@
 package dev.rensa.network.story;
 
+import dev.rensa.fixture.Patience;
+import dev.rensa.network.cluster.Await;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -10,6 +12,8 @@ import java.util.stream.Stream;
 
 /** The part of the story on a network of validators: assets, sales, packed payments and both restores. */
 final class ShopStory {
+
+    private static final Duration SALE_VALIDITY = Duration.ofMinutes(2);
 
     private final StoryRun run;
     private final SteppedValidator ledger;
@@ -143,12 +147,20 @@ final class ShopStory {
         run.transcript().beginChapter("restored ledger");
         wallet.stop();
         wallet.set("trusted-block", ledger.restore());
+        // Otherwise the machine's speed would decide whether the wallet signs the lost sale again.
+        Await.until(
+                "the lost sale's deadline has passed",
+                SALE_VALIDITY.plus(Patience.BOUND),
+                finalAt::toString,
+                () -> Instant.now().isAfter(finalAt.plus(SALE_VALIDITY)));
         // Without a contradicting block, the wallet would first take its node for a lagging one.
         client.receiveCoins(ledger.client(), ledger.genesis());
         ledger.makeBlock();
         wallet.start();
         finish(3);
         wallet.awaitRecovery();
+        // This block has the lost sale's height. A payment there would be sorted against the orphaned one by their ids.
+        pay(operations(Party.ISSUER, definition("SPARE", 0)));
         refund("kept", "{'amount':5}");
         review();
     }
