@@ -25,6 +25,13 @@ record AlertWatch(PublicProxy proxy) {
         await(alert + " fires", "ALERTS{alertstate='firing',alertname='%s'}".formatted(alert));
     }
 
+    /** The alert for a divergence lasts an hour, so only its metric tells a new cause from an old one. */
+    void awaitDivergenceAfter(Instant start) {
+        await(
+                "the wallet reports a new divergence",
+                "max_over_time(rensa_wallet_chain_diverged_seconds[1h]) > " + start.getEpochSecond());
+    }
+
     void awaitEnd(String alert) {
         await(alert + " has ended", "absent(ALERTS{alertname='%s'})".formatted(alert));
     }

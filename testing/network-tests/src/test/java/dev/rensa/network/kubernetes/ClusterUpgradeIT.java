@@ -80,7 +80,8 @@ class ClusterUpgradeIT {
             assertThat(rules(network, 0)).isEqualTo(1);
 
             shop.payDuring(() -> {
-                network.install("--reset-then-reuse-values", "--set=node.validators.armRules=2");
+                network.install(
+                        "--reset-then-reuse-values", "--set=node.validators.armRules=2,wallet.convertPayments=false");
                 network.await(
                         "all nodes have rules 2",
                         () -> IntStream.range(0, 4).allMatch(node -> rules(network, node) == 2));

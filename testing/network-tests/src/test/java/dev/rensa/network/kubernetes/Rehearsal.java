@@ -231,7 +231,10 @@ public final class Rehearsal {
     }
 
     private void upgradeAgain() {
-        release.upgrade(Installation.CONVERT);
+        release.upgradeAsItIs();
+        business.awaitSales();
+        release.upgrade();
+
         business.awaitSales();
         folder.write(KNOWN_DIVERGENCE, lastDivergence());
     }
@@ -300,6 +303,7 @@ public final class Rehearsal {
         business.awaitSales();
         release.awaitScheduledBackups(started);
         ProductionChecks.awaitProposals();
+        alerts.awaitDivergenceAfter(walletSaved);
         alerts.awaitFiring(DIVERGED);
     }
 
