@@ -10,4 +10,9 @@ record OldPayment(OldRow row, List<OldRow> events) {
                 .sorted(Comparator.comparingInt(event -> event.integer("version")))
                 .toList();
     }
+
+    /** Every sent payment has a request, and no received one has. */
+    boolean isSent() {
+        return row.optionalText("request_hash") != null;
+    }
 }

@@ -84,10 +84,13 @@ public final class OldTables {
         List<OldPayment> transfers = new ArrayList<>();
         List<OldPayment> payments = new ArrayList<>();
         List<Long> ids = sql.queryWithFreshPlan(
-                "SELECT id, kind, data FROM old_packed_segment WHERE id > ? ORDER BY id LIMIT ?",
+                "SELECT id, data FROM old_packed_segment WHERE id > ? ORDER BY id LIMIT ?",
                 row -> {
-                    (row.getString(2).equals("TRANSFER") ? transfers : payments)
-                            .addAll(SegmentFormat.decode(row.getLong(1), row.getBytes(3)));
+                    // The content tells the kind, because no checksum covers the segment's column "kind".
+                    for (OldPayment payment : SegmentFormat.decode(row.getLong(1), row.getBytes(2))) {
+                        (payment.isSent() ? transfers : payments).add(payment);
+                    }
+
                     return row.getLong(1);
                 },
                 segment,

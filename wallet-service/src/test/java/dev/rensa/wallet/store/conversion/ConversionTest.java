@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rensa.fixture.TableColumns;
 import dev.rensa.service.database.DatabaseException;
+import dev.rensa.service.database.Sql;
 import dev.rensa.wallet.fixture.TestDatabase;
 import dev.rensa.wallet.store.WalletDatabase;
 import dev.rensa.wallet.store.record.EventLog;
@@ -12,6 +13,7 @@ import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Arrays;
 import java.util.HashSet;
@@ -142,6 +144,15 @@ class ConversionTest {
     }
 
     @Test
+    void shouldConvertSegmentsWhoseKindIsDamaged() {
+        database.update("UPDATE packed_segment SET kind = 'xx'");
+
+        start(source);
+
+        assertConverted();
+    }
+
+    @Test
     void shouldNameADamagedSegmentWhileTheOldTablesRemain() {
         long id = database.number("SELECT MAX(id) FROM packed_segment");
         byte[] whole = database.first("SELECT data FROM packed_segment WHERE id = ?", row -> row.getBytes(1), id)
@@ -163,16 +174,42 @@ class ConversionTest {
         "former_transaction, transfer_id, raw = 'xx'",
         "received_payment, id, operations = 'xx'",
         "received_payment, id, request_id = 'xx'",
-        "received_event, payment_id, block = 'xx'"
+        "received_event, payment_id, block = 'xx'",
+        "received_event, payment_id, network = 'xx'",
+        "transfer, id, wallet_id = 'xx'",
+        "received_payment, id, wallet_id = 'xx'",
+        "payout_line, transfer_id, payout_id = 'xx'"
     })
-    void shouldNameADamagedPaymentWhileTheOldTablesRemain(String table, String key, String damage) {
+    void shouldNameADamagedPaymentWhileTheOldTablesRemain(String table, String key, String damage) throws SQLException {
         String id = database.first("SELECT MAX(" + key + ") FROM " + table, row -> row.getString(1))
                 .orElseThrow();
-        database.update("UPDATE " + table + " SET " + damage + " WHERE " + key + " = ?", id);
+        damage("UPDATE " + table + " SET " + damage + " WHERE " + key + " = ?", id);
 
         assertThatThrownBy(() -> start(source)).hasMessageContaining("payment " + id + " in the table " + table);
 
         assertThat(count(table)).isPositive();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"transfer, id", "former_transaction, transfer_id", "payout_line, transfer_id"})
+    void shouldFindADamagedIdWhileTheOldTablesRemain(String table, String key) throws SQLException {
+        damage(
+                "UPDATE %1$s SET %2$s = ? WHERE %2$s = (SELECT MAX(%2$s) FROM %1$s)".formatted(table, key),
+                "f".repeat(32));
+
+        assertThatThrownBy(() -> start(source)).hasMessageContaining("is damaged");
+
+        assertThat(count(table)).isPositive();
+    }
+
+    /** A faulty disk obeys no foreign key. */
+    private void damage(String update, String parameter) throws SQLException {
+        try (Connection connection = source.getConnection()) {
+            Sql sql = new Sql(connection);
+            sql.execute(database.isShared() ? "SET session_replication_role = replica" : "PRAGMA foreign_keys = OFF");
+            sql.update(update, parameter);
+            sql.execute(database.isShared() ? "RESET session_replication_role" : "PRAGMA foreign_keys = ON");
+        }
     }
 
     static void start(DataSource source) {
