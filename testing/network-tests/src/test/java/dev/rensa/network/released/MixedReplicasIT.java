@@ -8,6 +8,7 @@ import dev.rensa.client.RensaWallet;
 import dev.rensa.client.TillDesk;
 import dev.rensa.client.amount.Quantity;
 import dev.rensa.client.error.RensaException;
+import dev.rensa.client.request.NewWallet;
 import dev.rensa.fixture.PostgresServer;
 import dev.rensa.network.cluster.LocalNetwork;
 import dev.rensa.network.cluster.LocalWallet;
@@ -49,7 +50,8 @@ class MixedReplicasIT {
                 network.start(network.nodes().size());
                 released.startFrom(checkout);
                 released.awaitReady();
-                String card = welcome("1001", older);
+                // Release 0.4 has no call that enrols a customer.
+                String card = welcome(older.admin().wallets().create(NewWallet.labelled("customer")), older);
 
                 present.start();
                 present.awaitReady();
@@ -139,9 +141,13 @@ class MixedReplicasIT {
 
     /** Enrols a customer with some YEN, and returns the card. */
     private static String welcome(String number, ReleasedShop shop) {
-        RensaWallet customer = shop.admin().wallets().createCustomer("customer " + number, number);
+        return welcome(shop.admin().wallets().createCustomer("customer " + number, number), shop);
+    }
+
+    private static String welcome(RensaWallet customer, ReleasedShop shop) {
+
         String card = shop.admin().cards().create(customer.id()).code().orElseThrow();
-        shop.till().sale("welcome-" + number, card).earn(yen(WELCOME)).sendAndWait(BOUND);
+        shop.till().sale("welcome-" + customer.id(), card).earn(yen(WELCOME)).sendAndWait(BOUND);
         return card;
     }
 
