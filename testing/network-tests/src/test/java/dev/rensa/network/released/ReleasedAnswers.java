@@ -40,7 +40,7 @@ final class ReleasedAnswers {
     /** Lists have newer entries at their beginning. All else, such as a closed period, is as it was. */
     void assertKept() throws IOException {
         for (JsonNode call : released.answers()) {
-            String path = call.path("path").asText();
+            String path = withoutAgeLimit(call.path("path").asText());
             JsonNode answer = JSON.readTree(get(call.path("service").asText(), path));
             assertKept(path, "", call.path("answer"), answer);
         }
@@ -50,6 +50,11 @@ final class ReleasedAnswers {
                     .isEmpty();
         }
         softly.assertAll();
+    }
+
+    /** The default list of approvals leaves out those older than a week, and the released ones keep ageing. */
+    private static String withoutAgeLimit(String path) {
+        return path.equals("/approvals") ? path + "?state=awaiting-approval" : path;
     }
 
     private void assertKept(String call, String place, JsonNode was, JsonNode is) {
