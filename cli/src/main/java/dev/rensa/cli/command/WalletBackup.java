@@ -1,5 +1,6 @@
 package dev.rensa.cli.command;
 
+import dev.rensa.cli.local.DurableFiles;
 import dev.rensa.cli.session.BackupCalls;
 import dev.rensa.cli.session.WalletSession;
 import dev.rensa.cli.terminal.CommandFailure;
@@ -15,6 +16,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
+import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -25,6 +27,9 @@ final class WalletBackup {
     private static final DateTimeFormatter DOWNLOAD_NAME = DateTimeFormatter.ofPattern(
                     "'wallet-'uuuuMMdd'T'HHmmss.SSS'Z.download.backup'")
             .withZone(ZoneOffset.UTC);
+
+    /** The downloads of this command, and those of the wallet's page. */
+    private static final String DOWNLOADS = "{*.download,rensa-wallet*}.backup";
 
     private static final int MIN_PASSPHRASE_LENGTH = 8;
     private static final int MAX_PASSPHRASE_BYTES = 8_192;
@@ -66,6 +71,11 @@ final class WalletBackup {
     void restore(Path place) throws IOException {
         if (place.toString().isEmpty() || !Files.isReadable(place)) {
             throw CommandFailure.usage("The backup '" + place + "' does not exist, or you may not read it.");
+        }
+        List<Path> downloads = Files.isDirectory(place) ? DurableFiles.list(place, DOWNLOADS) : List.of();
+        if (!downloads.isEmpty()) {
+            throw CommandFailure.usage(downloads.getLast() + " was downloaded, so it may be the newest backup or one of"
+                    + " another wallet. Name the file to restore instead of its folder.");
         }
         try (var _ = terminal.progress("Restoring the wallet")) {
             if (session.isLocal()) {
