@@ -171,9 +171,10 @@ public final class Rensa implements AutoCloseable {
             this.url = url;
         }
 
-        /** An API key. White space around it is removed, such as the line break of a file. */
+        /** An API key. A file's byte order mark and the white space around the key are removed. */
         public Builder apiKey(String key) {
-            Map<String, String> header = Map.of("X-Rensa-Api-Key", key.strip());
+            Map<String, String> header =
+                    Map.of("X-Rensa-Api-Key", key.replace("\uFEFF", "").strip());
             credentials = () -> header;
             return this;
         }

@@ -74,7 +74,7 @@ final class ScriptedWallet implements AutoCloseable {
 
     Rensa.Builder client() {
         return Rensa.builder("http://127.0.0.1:" + server.getAddress().getPort() + "/")
-                .apiKey(KEY + "\n")
+                .apiKey("\uFEFF" + KEY + "\n")
                 .retryTime(Duration.ofMinutes(1));
     }
 
