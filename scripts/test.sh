@@ -86,7 +86,8 @@ test_has_no_tag() {
 # options change, so classes of an unchecked build would pass unseen.
 test_checked() {
     if command -v shellcheck >/dev/null; then
-        (cd "$root" && shellcheck rensa cli/src/main/bin/rensa site/build scripts/*.sh .ci/*.sh .ci/{run,lint,release,cluster,kind,quick-start,native,rehearsal}) \
+        (cd "$root" && shellcheck rensa cli/src/main/bin/rensa site/build benchmarks/kubernetes-start \
+            scripts/*.sh .ci/*.sh .ci/{run,lint,release,cluster,kind,quick-start,native,rehearsal}) \
             || fail "The scripts have the faults above."
     else
         say "The scripts are not checked, because ShellCheck is missing."
