@@ -74,9 +74,15 @@ class WalletBackupTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"wallet-20270102T000000.000Z.download.backup", "rensa-wallet-2027-01-02 (1).backup"})
+    @CsvSource({
+        "wallet-20270102T000000.000Z.download.backup",
+        "rensa-wallet-2027-01-02 (1).backup",
+        "wallet-20270102-120000.backup"
+    })
     void shouldNotRestoreAnOlderFileOfAFolderThatHasADownload(String download) throws IOException {
         Files.createFile(folder.resolve("wallet-20270101T000000.000Z.backup"));
+        Files.createFile(folder.resolve("wallet-20270101T010000.000Z.unlisted.backup"));
+        Files.createFile(folder.resolve("._metadata-of-macos.backup"));
         Files.createFile(folder.resolve(download));
 
         CliRun run = run("restore " + folder);

@@ -16,8 +16,8 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
-import java.util.List;
 import java.util.UUID;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Backs up and restores a wallet service: that of {@code ./rensa up} with its program, and any other through its API. */
@@ -28,8 +28,9 @@ final class WalletBackup {
                     "'wallet-'uuuuMMdd'T'HHmmss.SSS'Z.download.backup'")
             .withZone(ZoneOffset.UTC);
 
-    /** The downloads of this command, and those of the wallet's page. */
-    private static final String DOWNLOADS = "{*.download,rensa-wallet*}.backup";
+    /** The only names among which the wallet's program chooses the newest backup of a folder. */
+    private static final Pattern PROGRAM_NAME =
+            Pattern.compile("wallet-\\d{8}T\\d{6}\\.\\d{3}Z(\\.unlisted)?\\.backup");
 
     private static final int MIN_PASSPHRASE_LENGTH = 8;
     private static final int MAX_PASSPHRASE_BYTES = 8_192;
@@ -72,16 +73,23 @@ final class WalletBackup {
         if (place.toString().isEmpty() || !Files.isReadable(place)) {
             throw CommandFailure.usage("The backup '" + place + "' does not exist, or you may not read it.");
         }
-        List<Path> downloads = Files.isDirectory(place) ? DurableFiles.list(place, DOWNLOADS) : List.of();
-        if (!downloads.isEmpty()) {
-            throw CommandFailure.usage(downloads.getLast() + " was downloaded, so it may be the newest backup or one of"
-                    + " another wallet. Name the file to restore instead of its folder.");
+        if (Files.isDirectory(place)) {
+            requireOneSeries(place);
         }
         try (var _ = terminal.progress("Restoring the wallet")) {
             if (session.isLocal()) {
                 session.localProgram().restore(place, passphrase);
             } else {
                 upload(place);
+            }
+        }
+    }
+
+    private static void requireOneSeries(Path folder) throws IOException {
+        for (Path file : DurableFiles.list(folder, "[!.]*.backup")) {
+            if (!PROGRAM_NAME.matcher(file.getFileName().toString()).matches()) {
+                throw CommandFailure.usage(file + " was downloaded or renamed, so it may be the newest backup or one of"
+                        + " another wallet. Name the file to restore instead of its folder.");
             }
         }
     }
