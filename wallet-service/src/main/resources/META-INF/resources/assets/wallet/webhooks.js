@@ -89,7 +89,7 @@ function makeItem(webhook, parts, refresh) {
   item.form.addEventListener("submit", (event) => {
     event.preventDefault();
     change(item.changeUrl, async () => {
-      await call("PATCH", path, { url: item.newUrl.value.trim() });
+      await call("PATCH", path, JSON.stringify({ url: item.newUrl.value.trim() }));
       announce(say("webhookUrlChanged"));
     });
   });

@@ -79,6 +79,7 @@ class AdministrationPageTest extends PageTestBase {
                     .fill(receiver.url().toString());
             button(page, "Webhook を追加").click();
             assertThat(page.locator("code.secret")).containsText("whsec_");
+            String firstSecret = page.locator("code.secret").textContent();
             button(page, "控えました").click();
 
             Locator card = page.locator(".card").filter(new Locator.FilterOptions().setHasText("店のシステム"));
@@ -95,6 +96,11 @@ class AdministrationPageTest extends PageTestBase {
             card.getByText("URL を保存").click();
             assertThat(card.locator("code")).hasText(receiver.url() + "/moved");
             Chromium.requireAccessible(page);
+            card.getByText("シークレットを再発行").click();
+            page.getByRole(AriaRole.DIALOG).getByText("シークレットを再発行").last().click();
+            assertThat(page.locator("code.secret")).containsText("whsec_");
+            assertThat(page.locator("code.secret")).not().hasText(firstSecret);
+            button(page, "控えました").click();
             card.getByText("削除").click();
             page.getByRole(AriaRole.DIALOG).getByText("削除").last().click();
             assertThat(card).hasCount(0);
