@@ -12,6 +12,7 @@ import dev.rensa.protocol.transaction.AssetOperation;
 import dev.rensa.protocol.transaction.AssetOperation.Define;
 import dev.rensa.protocol.transaction.AssetOperation.Issue;
 import dev.rensa.service.progress.Progress;
+import dev.rensa.service.progress.Wait;
 import dev.rensa.wallet.api.common.Presenter;
 import dev.rensa.wallet.api.payment.TransferPresenter;
 import dev.rensa.wallet.fixture.AssetClient;
@@ -305,6 +306,25 @@ class PaidOnceTest {
         wallet.round();
 
         assertThat(wallet.engine().tracker().problem()).contains(TrackingProblem.TRANSFER_STUCK);
+    }
+
+    @Test
+    void shouldKeepReportingAWaitingTransferWhenTheLedgerLosesAnEarlierOne() {
+        long before = chain.height();
+        Transfer lost = ended(pay("lost", SUPPLIER, 1));
+        Transfer waiting = pay("waits", OTHER, 1);
+        wallet.round();
+        clock.pass(Progress.PATIENCE);
+
+        chain.restore(before, Duration.ZERO);
+        wallet.lookUntil(() -> wallet.current(lost).state().isUnderWay());
+        wallet.round();
+
+        assertThat(wallet.progress().task("payments").stall().map(Wait::detail))
+                .hasValueSatisfying(
+                        detail -> assertThat(detail).contains(waiting.id().value()));
+        settle();
+        assertThat(wallet.progress().task("payments").stall()).isEmpty();
     }
 
     @Test

@@ -284,7 +284,7 @@ public final class Tracker {
     private void report(WriterState state, Network network, Session parts) {
         ChainFollower follower = parts.follower();
         state.open().setLedgerTime(follower.ledgerMillis());
-        List<TransferId> stuckIds = ages.noteHeads(state.open().heads(), network);
+        List<TransferId> stuckIds = ages.noteHeads(state.open(), network);
         reconciliation = new Reconciliation(
                 state.open().heldCount(),
                 follower.missingBlocks(),

@@ -12,10 +12,12 @@ import dev.rensa.wallet.transfer.TransferId;
 import dev.rensa.wallet.transfer.TransferState;
 import dev.rensa.wallet.transfer.recovery.RecoveryNeed;
 import dev.rensa.wallet.transfer.recovery.RecoveryPhase;
+import dev.rensa.wallet.transfer.writer.OpenTransfers;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** The tasks of the {@link Tracker}, and the problems that follow from their ages. Thread-safe. */
 final class TrackingProgress {
@@ -42,6 +44,8 @@ final class TrackingProgress {
     private volatile long outageAtMillis;
 
     private volatile long standstillAtMillis;
+
+    private volatile Set<TransferId> lastHeads = Set.of();
 
     TrackingProgress(Progress progress, RecoveryPhase phase) {
         this.progress = progress;
@@ -75,14 +79,16 @@ final class TrackingProgress {
                 && since(outageAtMillis, recovery.waitingMillis()) >= LONG_RECOVERY.toMillis();
     }
 
-    /** Takes the first unmined transfer of each account, and returns the oldest stuck ones. */
-    List<TransferId> noteHeads(List<Transfer> heads, Network network) {
+    /** Notes the transfers that are or were the first of their accounts, and returns the oldest stuck ones. */
+    List<TransferId> noteHeads(OpenTransfers open, Network network) {
+        Map<TransferId, Transfer> heads = headsOf(open);
+        lastHeads = Set.copyOf(heads.keySet());
         long slowBlocks = SPACINGS * network.spacingMillis();
         Duration patience = Duration.ofMillis(Math.max(Progress.PATIENCE.toMillis(), slowBlocks));
         // Miners may pause or prefer higher fees, so a transaction that they have accepted needs no operator.
         Map<TransferId, Wait> atMiners = new HashMap<>();
         Map<TransferId, Wait> others = new HashMap<>();
-        for (Transfer head : heads) {
+        for (Transfer head : heads.values()) {
             boolean isAtMiners =
                     !network.isQuorum() && head.state() == TransferState.SUBMITTED && head.reasonCode() == null;
             (isAtMiners ? atMiners : others).put(head.id(), waitOf(head));
@@ -95,6 +101,19 @@ final class TrackingProgress {
                 .sorted()
                 .limit(MAX_LISTED)
                 .toList();
+    }
+
+    /** A head stays one until it is mined or ends. So it keeps its age when another transfer gets ahead of it. */
+    private Map<TransferId, Transfer> headsOf(OpenTransfers open) {
+        Map<TransferId, Transfer> heads = new HashMap<>();
+        open.heads().forEach(head -> heads.put(head.id(), head));
+        for (TransferId id : lastHeads) {
+            Transfer head = open.current(id);
+            if (head != null && head.state() != TransferState.MINED) {
+                heads.put(id, head);
+            }
+        }
+        return heads;
     }
 
     /** The part of an age that lies after a moment. */
