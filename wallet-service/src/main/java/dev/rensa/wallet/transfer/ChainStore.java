@@ -30,7 +30,7 @@ public interface ChainStore {
     /** Stores the reversals of a transaction that a node has in its blocks. */
     void noteReversals(BlockHash network, AssetId asset, TransactionId sale, List<ReversalView> found);
 
-    /** What each transaction in a block has undone of some others, the oldest first. */
+    /** What each transaction in a block has undone of some others, by height and then by id. */
     List<ReversalView> reversalsOf(BlockHash network, AssetId asset, Set<TransactionId> sales);
 
     /** Who paid a sale with which nonce, and the block that had it when it was last noted. */

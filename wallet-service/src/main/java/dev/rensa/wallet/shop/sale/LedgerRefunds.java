@@ -37,6 +37,7 @@ import dev.rensa.wallet.transfer.recovery.RecoveryPhase;
 import dev.rensa.wallet.transfer.writer.RefundLimit;
 import jakarta.inject.Singleton;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -109,7 +110,7 @@ public final class LedgerRefunds {
         List<ReversalView> mined = chainStore.reversalsOf(terms.network(), asset.id(), own.ids());
         // A till's refund is stored before it is sent. So the sale, which is read last, has each one of those blocks.
         Sale sale = sales.find(terms.id()).orElseThrow();
-        for (ReversalView missing : missing(sale, own, mined)) {
+        for (ReversalView missing : inSignedOrder(terms.network(), missing(sale, own, mined))) {
             if (known.awaited().isPresent()
                     || sale.refunds().stream().anyMatch(each -> each.step().isPending())) {
                 // That transfer may come from a backup, and be this very transaction or one that it undoes.
@@ -225,6 +226,21 @@ public final class LedgerRefunds {
         return missing;
     }
 
+    /** Each memo has the sums so far, and the refunds of a sale can share a block after the ledger has gone back. */
+    private List<ReversalView> inSignedOrder(BlockHash network, List<ReversalView> reversals) {
+        Map<ReversalView, Long> nonces = new HashMap<>();
+        return reversals.stream()
+                .sorted(Comparator.comparingLong(ReversalView::height)
+                        .thenComparingLong(each -> nonces.computeIfAbsent(each, it -> nonceOf(network, it))))
+                .toList();
+    }
+
+    private long nonceOf(BlockHash network, ReversalView sums) {
+        return transactionIn(network, block(sums.height()), sums)
+                .map(AssetTransaction::nonce)
+                .orElse(0L);
+    }
+
     private static boolean hasRestored(Sale sale, TransactionId id, ToLongFunction<SaleRefund> amount) {
         return sale.refunds().stream()
                 .anyMatch(each -> id.equals(each.origin().forgottenTransaction()) && amount.applyAsLong(each) > 0);
@@ -256,14 +272,19 @@ public final class LedgerRefunds {
         return undoing.isEmpty() ? null : new ReversalView(all.transaction(), all.height(), refunded, revoked);
     }
 
-    /** A node may delete a block after the wallet has stored its forgotten transactions. */
     private List<AssetOperation> operationsIn(BlockHash network, Optional<Block> block, ReversalView sums) {
+        return transactionIn(network, block, sums)
+                .map(AssetTransaction::operations)
+                .orElse(List.of());
+    }
+
+    /** A node may delete a block after the wallet has stored its forgotten transactions. */
+    private Optional<AssetTransaction> transactionIn(BlockHash network, Optional<Block> block, ReversalView sums) {
         TransactionId id = TransactionId.fromHex(sums.transaction());
         return block.map(Block::transactions).orElseGet(() -> forgotten.byId(network, List.of(id))).stream()
-                .flatMap(each -> each instanceof AssetTransaction it && it.id().equals(id)
-                        ? it.operations().stream()
-                        : Stream.empty())
-                .toList();
+                .flatMap(each ->
+                        each instanceof AssetTransaction it && it.id().equals(id) ? Stream.of(it) : Stream.empty())
+                .findFirst();
     }
 
     /** Without its block, a transaction counts today, and may have only its sums. */

@@ -10,6 +10,7 @@ import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.transaction.AssetOperation;
 import dev.rensa.protocol.transaction.AssetOperation.Issue;
 import dev.rensa.protocol.transaction.AssetOperation.Redeem;
+import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.service.node.NodeUnavailableException;
 import dev.rensa.wallet.asset.Placeholders;
 import dev.rensa.wallet.fixture.AssetClient;
@@ -152,6 +153,32 @@ class RestoreStoryTest {
 
         assertThat(cafe.refund("1", null, 30L, "part").repeated()).isTrue();
         assertThat(cafe.sale("1").owed()).isEqualTo(20);
+    }
+
+    @Test
+    void shouldReadTheRefundsOfOneBlockInTheirOrder() {
+        cafe.sell("1", 0, 80);
+        cafe.sell("2", 580, 0);
+        long height = cafe.chain.height();
+        List<String> keys =
+                IntStream.range(0, 7).mapToObj(part -> "part " + part).toList();
+        keys.forEach(key -> cafe.undo("1", null, 10L, key));
+        List<Transaction> lost = cafe.chain.blocks().stream()
+                .filter(block -> block.height() > height)
+                .flatMap(block -> block.transactions().stream())
+                .toList();
+        cafe.chain.goBackTo(height);
+        cafe.chain.submit(lost);
+        assertThat(cafe.chain.mine().transactions()).hasSameSizeAs(keys);
+
+        restore();
+
+        assertThat(cafe.sale("1").refunds())
+                .map(SaleRefund::kept)
+                .hasSameSizeAs(keys)
+                .containsOnly(10L);
+        assertThat(keys).allMatch(key -> cafe.refund("1", null, 10L, key).repeated());
+        assertThat(cafe.sale("1").owed()).isEqualTo(70);
     }
 
     @Test
