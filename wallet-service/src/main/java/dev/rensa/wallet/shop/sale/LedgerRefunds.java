@@ -110,7 +110,7 @@ public final class LedgerRefunds {
         List<ReversalView> mined = chainStore.reversalsOf(terms.network(), asset.id(), own.ids());
         // A till's refund is stored before it is sent. So the sale, which is read last, has each one of those blocks.
         Sale sale = sales.find(terms.id()).orElseThrow();
-        for (ReversalView missing : inSignedOrder(terms.network(), missing(sale, own, mined))) {
+        for (ReversalView missing : inLedgerOrder(terms.network(), missing(sale, own, mined))) {
             if (known.awaited().isPresent()
                     || sale.refunds().stream().anyMatch(each -> each.step().isPending())) {
                 // That transfer may come from a backup, and be this very transaction or one that it undoes.
@@ -227,18 +227,21 @@ public final class LedgerRefunds {
     }
 
     /** Each memo has the sums so far, and the refunds of a sale can share a block after the ledger has gone back. */
-    private List<ReversalView> inSignedOrder(BlockHash network, List<ReversalView> reversals) {
-        Map<ReversalView, Long> nonces = new HashMap<>();
+    private List<ReversalView> inLedgerOrder(BlockHash network, List<ReversalView> reversals) {
+        Map<ReversalView, Long> places = new HashMap<>();
         return reversals.stream()
                 .sorted(Comparator.comparingLong(ReversalView::height)
-                        .thenComparingLong(each -> nonces.computeIfAbsent(each, it -> nonceOf(network, it))))
+                        .thenComparingLong(each -> places.computeIfAbsent(each, it -> placeOf(network, it))))
                 .toList();
     }
 
-    private long nonceOf(BlockHash network, ReversalView sums) {
-        return transactionIn(network, block(sums.height()), sums)
-                .map(AssetTransaction::nonce)
-                .orElse(0L);
+    /** The place of a transaction in its block. Without the block, the issuer's nonce gives the same order. */
+    private long placeOf(BlockHash network, ReversalView sums) {
+        Optional<Block> block = block(sums.height());
+        return transactionIn(network, block, sums)
+                .map(found ->
+                        block.map(it -> (long) it.transactions().indexOf(found)).orElseGet(found::nonce))
+                .orElse(Long.MAX_VALUE);
     }
 
     private static boolean hasRestored(Sale sale, TransactionId id, ToLongFunction<SaleRefund> amount) {
