@@ -228,16 +228,16 @@ public final class LedgerRefunds {
 
     /** Each memo has the sums so far, and the refunds of a sale can share a block after the ledger has gone back. */
     private List<ReversalView> inLedgerOrder(BlockHash network, List<ReversalView> reversals) {
-        Map<ReversalView, Long> places = new HashMap<>();
+        Map<Long, Optional<Block>> blocks = new HashMap<>();
         return reversals.stream()
                 .sorted(Comparator.comparingLong(ReversalView::height)
-                        .thenComparingLong(each -> places.computeIfAbsent(each, it -> placeOf(network, it))))
+                        .thenComparingLong(
+                                each -> placeOf(network, blocks.computeIfAbsent(each.height(), this::block), each)))
                 .toList();
     }
 
-    /** The place of a transaction in its block. Without the block, the issuer's nonce gives the same order. */
-    private long placeOf(BlockHash network, ReversalView sums) {
-        Optional<Block> block = block(sums.height());
+    /** The place of a transaction in its block. Without the block, the nonce orders those of one issuer. */
+    private long placeOf(BlockHash network, Optional<Block> block, ReversalView sums) {
         return transactionIn(network, block, sums)
                 .map(found ->
                         block.map(it -> (long) it.transactions().indexOf(found)).orElseGet(found::nonce))
