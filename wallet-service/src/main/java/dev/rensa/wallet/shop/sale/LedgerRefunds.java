@@ -20,6 +20,7 @@ import dev.rensa.wallet.asset.NamedSale;
 import dev.rensa.wallet.asset.SaleRefunds;
 import dev.rensa.wallet.node.AccountViews;
 import dev.rensa.wallet.node.Assets;
+import dev.rensa.wallet.node.CanonicalChain;
 import dev.rensa.wallet.node.Nodes;
 import dev.rensa.wallet.node.UnknownHistoryException;
 import dev.rensa.wallet.payment.RefundPreparer;
@@ -110,7 +111,7 @@ public final class LedgerRefunds {
         List<ReversalView> mined = chainStore.reversalsOf(terms.network(), asset.id(), own.ids());
         // A till's refund is stored before it is sent. So the sale, which is read last, has each one of those blocks.
         Sale sale = sales.find(terms.id()).orElseThrow();
-        for (ReversalView missing : inLedgerOrder(terms.network(), missing(sale, own, mined))) {
+        for (Mined missing : inLedgerOrder(terms.network(), missing(sale, own, mined))) {
             if (known.awaited().isPresent()
                     || sale.refunds().stream().anyMatch(each -> each.step().isPending())) {
                 // That transfer may come from a backup, and be this very transaction or one that it undoes.
@@ -122,7 +123,7 @@ public final class LedgerRefunds {
             phase.requireNow(!(known.owesPoints() && forgottenRefund.undoesEarning(sale)));
             if (forgottenRefund.memo(sale, own.ids()).map(RefundMemo::sums).isPresent()) {
                 // These sums may include an earlier empty reversal. Nodes do not list those, so only blocks show them.
-                phase.requireNow(missing.height() <= followed);
+                phase.requireNow(missing.sums().height() <= followed);
             }
             List<PublicKey> accounts = accountsOf(holding);
             Map<String, List<SaleRefund>> bySale = new HashMap<>();
@@ -152,7 +153,7 @@ public final class LedgerRefunds {
 
     private List<AssetOperation> readAgain(Sale sale, SaleRefund refund) {
         return minedAs(sale, Objects.requireNonNull(refund.origin().forgottenTransaction()))
-                .map(mined -> operationsIn(sale.terms().network(), block(mined.height()), mined))
+                .map(mined -> operationsIn(sale.terms().network(), mined))
                 .filter(operations -> !operations.isEmpty())
                 .orElseThrow(() -> new ProblemException(
                         WalletProblem.HISTORY_MISSING,
@@ -217,8 +218,7 @@ public final class LedgerRefunds {
                 // After a restore, the spending and the earning of a sale return one after the other.
                 long refunded = hasRestored(sale, id, SaleRefund::refunded) ? 0 : more.spent();
                 long revoked = hasRestored(sale, id, SaleRefund::takenBack) ? 0 : more.earned();
-                boolean isEmpty = each.refunded() == 0 && each.revoked() == 0;
-                if (refunded > 0 || revoked > 0 || (isEmpty && !hasRestored(sale, id, SaleRefund::kept))) {
+                if (refunded > 0 || revoked > 0 || (movesNothing(each) && !hasRestored(sale, id, SaleRefund::kept))) {
                     missing.add(new ReversalView(each.transaction(), each.height(), refunded, revoked));
                 }
             }
@@ -227,21 +227,43 @@ public final class LedgerRefunds {
     }
 
     /** Each memo has the sums so far, and the refunds of a sale can share a block after the ledger has gone back. */
-    private List<ReversalView> inLedgerOrder(BlockHash network, List<ReversalView> reversals) {
+    private List<Mined> inLedgerOrder(BlockHash network, List<ReversalView> reversals) {
+        if (reversals.isEmpty()) {
+            return List.of();
+        }
+        CanonicalChain chain = chain();
         Map<Long, Optional<Block>> blocks = new HashMap<>();
-        return reversals.stream()
-                .sorted(Comparator.comparingLong(ReversalView::height)
-                        .thenComparingLong(
-                                each -> placeOf(network, blocks.computeIfAbsent(each.height(), this::block), each)))
-                .toList();
+        List<Mined> all = new ArrayList<>();
+        for (ReversalView sums : reversals) {
+            Optional<Block> block = blocks.computeIfAbsent(sums.height(), height -> block(chain, height));
+            Optional<AssetTransaction> transaction = transactionIn(network, block, sums);
+            if (transaction.isEmpty() && movesNothing(sums) && !chain.everyNodeAnswered()) {
+                // Such a refund has only its memo. The sale would keep no trace of it, and accept its request again.
+                throw new NodeUnavailableException("no node that answers has the block of a refund of this sale now");
+            }
+            all.add(new Mined(sums, block, transaction));
+        }
+        all.sort(Comparator.comparingLong((Mined each) -> each.sums().height()).thenComparingLong(Mined::place));
+        return all;
     }
 
-    /** The place of a transaction in its block. Without the block, the nonce orders those of one issuer. */
-    private long placeOf(BlockHash network, Optional<Block> block, ReversalView sums) {
-        return transactionIn(network, block, sums)
-                .map(found ->
-                        block.map(it -> (long) it.transactions().indexOf(found)).orElseGet(found::nonce))
-                .orElse(Long.MAX_VALUE);
+    private record Mined(ReversalView sums, Optional<Block> block, Optional<AssetTransaction> transaction) {
+
+        /** The place in its block. Without the block, the nonce orders the transactions of one issuer. */
+        long place() {
+            return transaction
+                    .map(found -> block.map(it -> (long) it.transactions().indexOf(found))
+                            .orElseGet(found::nonce))
+                    .orElse(Long.MAX_VALUE);
+        }
+
+        List<AssetOperation> operations() {
+            return transaction.map(AssetTransaction::operations).orElse(List.of());
+        }
+    }
+
+    private static boolean movesNothing(ReversalView sums) {
+        return sums.refunded() == 0 && sums.revoked() == 0;
     }
 
     private static boolean hasRestored(Sale sale, TransactionId id, ToLongFunction<SaleRefund> amount) {
@@ -258,7 +280,7 @@ public final class LedgerRefunds {
             return all;
         }
         Sale.Terms terms = sale.terms();
-        List<AssetOperation> operations = operationsIn(terms.network(), block(all.height()), all);
+        List<AssetOperation> operations = operationsIn(terms.network(), all);
         if (operations.isEmpty()) {
             Set<TransactionId> spent = new SaleTransfers(own.spendings(), null).ids();
             boolean namesSpending = chainStore.reversalsOf(terms.network(), terms.asset(), spent).stream()
@@ -275,8 +297,8 @@ public final class LedgerRefunds {
         return undoing.isEmpty() ? null : new ReversalView(all.transaction(), all.height(), refunded, revoked);
     }
 
-    private List<AssetOperation> operationsIn(BlockHash network, Optional<Block> block, ReversalView sums) {
-        return transactionIn(network, block, sums)
+    private List<AssetOperation> operationsIn(BlockHash network, ReversalView sums) {
+        return transactionIn(network, block(chain(), sums.height()), sums)
                 .map(AssetTransaction::operations)
                 .orElse(List.of());
     }
@@ -291,21 +313,25 @@ public final class LedgerRefunds {
     }
 
     /** Without its block, a transaction counts today, and may have only its sums. */
-    private ForgottenRefund read(Sale sale, SaleTransfers own, AssetDefinition asset, ReversalView sums) {
+    private ForgottenRefund read(Sale sale, SaleTransfers own, AssetDefinition asset, Mined mined) {
+        ReversalView sums = mined.sums();
         TransactionId id = TransactionId.fromHex(sums.transaction());
-        Optional<Block> block = block(sums.height());
-        List<AssetOperation> operations = own.withoutOtherSales(
-                operationsIn(sale.terms().network(), block, sums), sale, accountsOf(Holding.of(sale.terms())));
-        long millis = block.filter(_ -> !operations.isEmpty())
+        List<AssetOperation> operations =
+                own.withoutOtherSales(mined.operations(), sale, accountsOf(Holding.of(sale.terms())));
+        long millis = mined.block()
+                .filter(_ -> !operations.isEmpty())
                 .map(it -> it.header().timestampMillis())
                 .orElseGet(() -> assets.lots(asset.creator(), asset.id()).timeMillis());
         return new ForgottenRefund(id, asset.dayAt(millis), millis, sums.refunded(), sums.revoked(), operations);
     }
 
-    private Optional<Block> block(long height) {
+    private CanonicalChain chain() {
+        return nodes.chain().orElseThrow(() -> new NodeUnavailableException(nodes.reasons()));
+    }
+
+    private static Optional<Block> block(CanonicalChain chain, long height) {
         try {
-            return Optional.of(nodes.chain()
-                    .flatMap(chain -> chain.block(height))
+            return Optional.of(chain.block(height)
                     .orElseThrow(() -> new NodeUnavailableException("the best node lacks block " + height)));
         } catch (UnknownHistoryException e) {
             return Optional.empty();
@@ -333,9 +359,7 @@ public final class LedgerRefunds {
         Holding holding = named.holding();
         Stream<Sale> others = chainStore.reversalsOf(holding.network(), holding.asset(), Set.of(named.sale())).stream()
                 .filter(each -> each.transaction().equals(named.reversal().toHex()))
-                .flatMap(each ->
-                        SaleTransfers.only(Revoke.class, operationsIn(holding.network(), block(each.height()), each))
-                                .stream())
+                .flatMap(each -> SaleTransfers.only(Revoke.class, operationsIn(holding.network(), each)).stream())
                 .filter(each ->
                         each.sale().equals(named.sale()) && !each.holder().equals(holding.account()))
                 .map(Revoke::holder)

@@ -293,18 +293,33 @@ class RestoreStoryTest {
         sell("welcome", lost, 0, 90);
         sell("bread", lost, 20, 0);
         restore();
-        cafe.close();
-        FakeNode pruned = new FakeNode("a", cafe.chain);
-        FakeNode full = new FakeNode("b", cafe.chain);
-        cafe.shop = new ShopBench(
-                pruned, new WalletBench(snapshot, directory, cafe.chain, List.of(pruned, full)), new TestClock());
-        cafe.shop.wallet.round();
-        pruned.joinFromSnapshot();
+        FakeNode full = restartWithOldBlocksOnASecondNode();
 
         full.setDown(true);
         assertThatThrownBy(() -> enrol("1001", Origin.ENROLLER)).isInstanceOf(NodeUnavailableException.class);
         full.setDown(false);
         assertThat(enrol("1001", Origin.ENROLLER).returned()).isTrue();
+    }
+
+    @Test
+    void shouldWaitForTheNodeThatHasARefundWithoutPoints() {
+        cafe.sell("1", 0, 80);
+        cafe.sell("2", 580, 0);
+        restore();
+        snapshot = snapshot.copyTo(directory.resolve("second"));
+        cafe.undo("1", null, 10L, "part");
+        FakeNode full = restartWithOldBlocksOnASecondNode();
+        // The wallet stores no transactions of a former issuer whose key it lacks.
+        snapshot.execute("DELETE FROM unknown_transaction");
+
+        full.setDown(true);
+        cafe.shop.recover();
+        assertThatThrownBy(() -> cafe.refund("1", null, 10L, "part")).isInstanceOf(NodeUnavailableException.class);
+        full.setDown(false);
+        cafe.shop.wallet.nodes().refresh();
+
+        assertThat(cafe.refund("1", null, 10L, "part").repeated()).isTrue();
+        assertThat(cafe.sale("1").owed()).isEqualTo(10);
     }
 
     @Test
@@ -328,6 +343,17 @@ class RestoreStoryTest {
         cafe.putBack(snapshot);
         cafe.shop.wallet.round();
         cafe.shop.recover();
+    }
+
+    private FakeNode restartWithOldBlocksOnASecondNode() {
+        cafe.close();
+        FakeNode pruned = new FakeNode("a", cafe.chain);
+        FakeNode full = new FakeNode("b", cafe.chain);
+        cafe.shop = new ShopBench(
+                pruned, new WalletBench(snapshot, directory, cafe.chain, List.of(pruned, full)), new TestClock());
+        cafe.shop.wallet.round();
+        pruned.joinFromSnapshot();
+        return full;
     }
 
     private void moveIn(List<AssetOperation> lines) {
