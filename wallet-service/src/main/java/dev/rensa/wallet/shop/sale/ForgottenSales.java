@@ -12,6 +12,7 @@ import dev.rensa.wallet.transfer.TransferRefusedException;
 import dev.rensa.wallet.transfer.dbrestore.ForgottenStore;
 import dev.rensa.wallet.transfer.recovery.RecoveryPhase;
 import jakarta.inject.Singleton;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -40,7 +41,17 @@ public final class ForgottenSales {
 
     /** Refuses while a stored sale may lack points or refunds that the ledger has. */
     void requireWhole(Sale.Terms sale) {
+        phase.require(() -> isWhole(sale));
+    }
+
+    /** A refund needs less, because it reads the earlier refunds itself. It holds the lock that their job needs. */
+    void requireReturned(Sale.Terms sale) {
         phase.require(() -> areExamined(sale.network(), sale.holder()) && !sales.isReturning(sale.id()));
+    }
+
+    boolean isWhole(Sale.Terms sale) {
+        return areExamined(sale.network(), sale.holder())
+                && sales.awaitingRefunds(List.of(sale.id())).isEmpty();
     }
 
     /** Empty only if the sale cannot return any more. */

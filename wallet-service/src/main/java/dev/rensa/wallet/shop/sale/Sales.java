@@ -393,9 +393,7 @@ public final class Sales {
 
     /** The same for one sale. */
     public boolean isRecovering(Sale sale) {
-        return isRecovering()
-                || !forgotten.areExamined(sale.terms().network(), sale.terms().holder())
-                || !awaitingRefunds(List.of(sale)).isEmpty();
+        return isRecovering() || !forgotten.isWhole(sale.terms());
     }
 
     /** The ids of the sales whose refunds are still being read, which can outlast the recovery phase. */

@@ -203,7 +203,7 @@ public final class TillRefunds {
         return earlier(known, part, key).orElseGet(() -> {
             requireSettled(known, part);
             orders.requireRecovered(known.terms().asset());
-            forgotten.requireWhole(known.terms());
+            forgotten.requireReturned(known.terms());
             RefundOrders.Turn turn = orders.turn(store.find(saleId).orElseThrow(), Holding.of(known.terms()), true);
             return earlier(turn.sale(), part, key)
                     .or(() -> earlierUnread(turn.sale(), part, key))

@@ -430,6 +430,7 @@ class RecoveringShopTest {
         cafe.shop.runUntil(() -> !cafe.shop.sales.isRecovering());
 
         assertThat(cafe.shop.sales.isRecovering(cafe.sale("coat"))).isTrue();
+        assertRefused("busy", () -> cafe.charge("coat", 200, 20));
     }
 
     private void forgetARefundOf50() {
