@@ -2,6 +2,7 @@ package dev.rensa.wallet.shop.sale;
 
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.protocol.crypto.TransactionId;
 import dev.rensa.protocol.transaction.AssetOperation;
 import dev.rensa.protocol.transaction.AssetOperation.Issue;
 import dev.rensa.protocol.transaction.AssetTransaction;
@@ -9,6 +10,7 @@ import dev.rensa.protocol.transaction.ShopMark;
 import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.wallet.problem.WalletProblem;
 import dev.rensa.wallet.transfer.TransferRefusedException;
+import dev.rensa.wallet.transfer.TransferStore;
 import dev.rensa.wallet.transfer.dbrestore.ForgottenStore;
 import dev.rensa.wallet.transfer.recovery.RecoveryPhase;
 import jakarta.inject.Singleton;
@@ -26,11 +28,20 @@ public final class ForgottenSales {
 
     private final ForgottenStore forgotten;
     private final SaleStore sales;
+    private final RefundStore refunds;
+    private final TransferStore transfers;
     private final RecoveryPhase phase;
 
-    public ForgottenSales(ForgottenStore forgotten, SaleStore sales, RecoveryPhase phase) {
+    public ForgottenSales(
+            ForgottenStore forgotten,
+            SaleStore sales,
+            RefundStore refunds,
+            TransferStore transfers,
+            RecoveryPhase phase) {
         this.forgotten = forgotten;
         this.sales = sales;
+        this.refunds = refunds;
+        this.transfers = transfers;
         this.phase = phase;
     }
 
@@ -40,13 +51,27 @@ public final class ForgottenSales {
     }
 
     /** Refuses while a stored sale may lack points or refunds that the ledger has. */
-    void requireWhole(Sale.Terms sale) {
-        phase.require(() -> isWhole(sale));
+    void requireWhole(Sale sale) {
+        // A further refund does not change the answer to a repetition.
+        phase.require(() -> isWhole(sale.terms()) && (sale.hasRefund() || !hasUnreadRefund(sale)));
     }
 
-    /** A refund needs less, because it reads the earlier refunds itself. It holds the lock that their job needs. */
+    /** The refund of an issuer whose key the wallet lacks is no forgotten transaction, so {@link #isWhole} misses it. */
+    private boolean hasUnreadRefund(Sale sale) {
+        List<TransactionId> ids = Stream.concat(sale.parts().stream().map(Sale.Part::step), Stream.of(sale.earning()))
+                .filter(SaleStep::isFinal)
+                .flatMap(step -> Optional.ofNullable(step.transfer()).flatMap(transfers::find).stream())
+                .flatMap(transfer -> transfer.transactions().stream())
+                .map(Transaction::id)
+                .toList();
+        return refunds.hasUnread(sale.terms().network(), sale.terms().asset(), ids);
+    }
+
+    /** A refund needs less, because it reads the earlier refunds itself. */
     void requireReturned(Sale.Terms sale) {
-        phase.require(() -> areExamined(sale.network(), sale.holder()) && !sales.isReturning(sale.id()));
+        phase.require(() -> areExamined(sale.network(), sale.holder()));
+        // Waiting would not help: the refund holds the lock that the job of a returning sale needs.
+        phase.requireNow(!sales.isReturning(sale.id()));
     }
 
     boolean isWhole(Sale.Terms sale) {

@@ -239,7 +239,9 @@ public final class LedgerRefunds {
             Optional<AssetTransaction> transaction = transactionIn(network, block, sums);
             if (transaction.isEmpty() && movesNothing(sums) && !chain.everyNodeAnswered()) {
                 // Such a refund has only its memo. The sale would keep no trace of it, and accept its request again.
-                throw new NodeUnavailableException("no node that answers has the block of a refund of this sale now");
+                throw new NodeUnavailableException("block " + sums.height() + " has a refund of this sale, and only a"
+                        + " node that does not answer can still have it: start or remove that node. "
+                        + nodes.reasons());
             }
             all.add(new Mined(sums, block, transaction));
         }

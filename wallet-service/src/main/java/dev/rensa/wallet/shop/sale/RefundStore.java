@@ -74,6 +74,9 @@ public interface RefundStore {
 
     void markRead(Named named);
 
+    /** Whether a reversal in a block names one of these transactions, and is not marked as read. */
+    boolean hasUnread(BlockHash network, AssetId asset, List<TransactionId> named);
+
     /** The ids of a holding's sales, newest first. */
     List<String> sales(Holding holding);
 }

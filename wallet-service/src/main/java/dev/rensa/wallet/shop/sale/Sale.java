@@ -237,6 +237,11 @@ public record Sale(
         return !refunds.isEmpty() && isEmpty();
     }
 
+    /** Whether it has a refund that is final or still on its way. */
+    boolean hasRefund() {
+        return requests().stream().anyMatch(each -> !each.step().isFailed());
+    }
+
     Sale with(SaleRefund next) {
         return withRefunds(Stream.concat(refunds.stream(), Stream.of(next)).toList());
     }

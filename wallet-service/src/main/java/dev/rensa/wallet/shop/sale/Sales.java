@@ -136,7 +136,7 @@ public final class Sales {
 
     private Optional<Charged> earlier(String id, Charge charge) {
         return store.find(id).map(first -> {
-            forgotten.requireWhole(first.terms());
+            forgotten.requireWhole(first);
             // Its refunds may have returned since the first read.
             Sale sale = store.find(id).orElseThrow();
             Sale.Terms terms = sale.terms();
@@ -155,8 +155,7 @@ public final class Sales {
                     || !isOfCard) {
                 throw orderTaken(charge.order());
             }
-            if (!sale.isAbandoned()
-                    && sale.requests().stream().anyMatch(each -> !each.step().isFailed())) {
+            if (!sale.isAbandoned() && sale.hasRefund()) {
                 throw new TransferRefusedException(
                         WalletProblem.ORDER_UNDONE,
                         "order " + charge.order() + " was undone, wholly or in part, and is not charged again:"

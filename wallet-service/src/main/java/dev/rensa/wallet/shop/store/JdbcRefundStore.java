@@ -209,6 +209,15 @@ public final class JdbcRefundStore implements RefundStore {
         setDue(named, null);
     }
 
+    @Override
+    public boolean hasUnread(BlockHash network, AssetId asset, List<TransactionId> named) {
+        return !database.textsAmong(
+                        "SELECT sale FROM mined_refund WHERE network = ? AND asset = ? AND due_at IS NOT NULL AND sale IN ",
+                        List.of(network.toHex(), asset.toHex()),
+                        named.stream().map(TransactionId::toHex).toList())
+                .isEmpty();
+    }
+
     private void setDue(Named named, @Nullable Long millis) {
         database.update(
                 SET_NAMED_DUE,

@@ -2,7 +2,9 @@ package dev.rensa.wallet.shop.sale;
 
 import static dev.rensa.wallet.shop.sale.Cafe.assertRefused;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
+import dev.rensa.fixture.Patience;
 import dev.rensa.protocol.api.standstill.StandstillCode;
 import dev.rensa.protocol.api.standstill.StandstillView;
 import dev.rensa.protocol.asset.Day;
@@ -13,19 +15,28 @@ import dev.rensa.protocol.transaction.OperationKind;
 import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.wallet.backup.LostPeriod;
 import dev.rensa.wallet.fixture.FakeChain;
+import dev.rensa.wallet.fixture.FakeNode;
+import dev.rensa.wallet.fixture.ShopBench;
+import dev.rensa.wallet.fixture.TestClock;
 import dev.rensa.wallet.fixture.TestDatabase;
+import dev.rensa.wallet.fixture.WalletBench;
 import dev.rensa.wallet.key.Account;
+import dev.rensa.wallet.node.NodesPolicy;
+import dev.rensa.wallet.node.OwnNodes;
 import dev.rensa.wallet.policy.AssetLimits;
 import dev.rensa.wallet.policy.Policy;
 import dev.rensa.wallet.store.JdbcPolicyStore;
 import dev.rensa.wallet.transfer.Transfer;
+import dev.rensa.wallet.transfer.recovery.RecoveryNeed;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -431,6 +442,32 @@ class RecoveringShopTest {
 
         assertThat(cafe.shop.sales.isRecovering(cafe.sale("coat"))).isTrue();
         assertRefused("busy", () -> cafe.charge("coat", 200, 20));
+    }
+
+    /** The refund holds the lock of its card, so its wait would stop the job that it waits for. */
+    @Test
+    void shouldRefuseTheRefundOfAReturningSaleWithoutWaiting() {
+        TestDatabase snapshot = cafe.snapshot();
+        cafe.sell("coat", 200, 20);
+        cafe.putBack(snapshot);
+        cafe.shop.recover();
+        cafe.close();
+        snapshot.execute("UPDATE sale SET reconcile_at = 0");
+        FakeNode node = new FakeNode("a", cafe.chain);
+        WalletBench patient = new WalletBench(
+                snapshot,
+                directory,
+                cafe.chain,
+                List.of(node),
+                UnaryOperator.identity(),
+                Clock.systemUTC(),
+                new NodesPolicy(false, null, OwnNodes.FIRST),
+                Duration.ofDays(1));
+        cafe.shop = new ShopBench(node, patient, new TestClock());
+        patient.runUntil(() -> patient.engine().phase().allows(RecoveryNeed.EVERYTHING));
+
+        assertTimeoutPreemptively(
+                Patience.BOUND, () -> assertRefused("busy", () -> cafe.refund("coat", 50L, null, "return")));
     }
 
     private void forgetARefundOf50() {

@@ -314,12 +314,17 @@ class RestoreStoryTest {
 
         full.setDown(true);
         cafe.shop.recover();
-        assertThatThrownBy(() -> cafe.refund("1", null, 10L, "part")).isInstanceOf(NodeUnavailableException.class);
+        assertRefused("busy", () -> cafe.charge("1", 0, 80));
+        assertRefused("accepted", () -> cafe.charge("2", 580, 0));
+        assertThatThrownBy(() -> cafe.refund("1", null, 10L, "part"))
+                .isInstanceOf(NodeUnavailableException.class)
+                .hasMessageContaining(full.url() + ": it does not answer");
         full.setDown(false);
         cafe.shop.wallet.nodes().refresh();
 
         assertThat(cafe.refund("1", null, 10L, "part").repeated()).isTrue();
         assertThat(cafe.sale("1").owed()).isEqualTo(10);
+        assertRefused("order-undone", () -> cafe.charge("1", 0, 80));
     }
 
     @Test
