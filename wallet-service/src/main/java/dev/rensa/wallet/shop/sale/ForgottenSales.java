@@ -56,7 +56,10 @@ public final class ForgottenSales {
         phase.require(() -> isWhole(sale.terms()) && (sale.hasRefund() || !hasUnreadRefund(sale)));
     }
 
-    /** The refund of an issuer whose key the wallet lacks is no forgotten transaction, so {@link #isWhole} misses it. */
+    /**
+     * The refund of an issuer whose key the wallet lacks is no forgotten transaction, so {@link #isWhole} misses it. One
+     * that names a shared earning counts for all sales of that earning.
+     */
     private boolean hasUnreadRefund(Sale sale) {
         List<TransactionId> ids = Stream.concat(sale.parts().stream().map(Sale.Part::step), Stream.of(sale.earning()))
                 .filter(SaleStep::isFinal)
@@ -67,11 +70,18 @@ public final class ForgottenSales {
         return refunds.hasUnread(sale.terms().network(), sale.terms().asset(), ids);
     }
 
-    /** A refund needs less, because it reads the earlier refunds itself. */
+    /** A refund needs less, because it reads the earlier refunds itself. Refuses without waiting. */
     void requireReturned(Sale.Terms sale) {
-        phase.require(() -> areExamined(sale.network(), sale.holder()));
-        // Waiting would not help: the refund holds the lock that the job of a returning sale needs.
-        phase.requireNow(!sales.isReturning(sale.id()));
+        phase.requireNow(isBack(sale));
+    }
+
+    /** Waits briefly. The caller must not hold the card's lock, because the job of returning sales needs it. */
+    void awaitReturned(Sale.Terms sale) {
+        var _ = phase.await(() -> isBack(sale));
+    }
+
+    private boolean isBack(Sale.Terms sale) {
+        return areExamined(sale.network(), sale.holder()) && !sales.isReturning(sale.id());
     }
 
     boolean isWhole(Sale.Terms sale) {

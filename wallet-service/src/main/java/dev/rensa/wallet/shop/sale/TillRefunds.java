@@ -107,15 +107,16 @@ public final class TillRefunds {
      * @param key identifies the request; null only if a repetition finds nothing left to undo
      */
     public Refunded refund(Seller seller, String saleId, Part part, @Nullable String key) {
-
-        return locked(Holding.of(store.find(saleId).orElseThrow().terms()), () -> {
-            try {
-                return accept(seller, saleId, part, key);
-            } catch (TransferRefusedException | ProblemException e) {
-                // Another replica may have changed the card meanwhile. The second answer has the real cause.
-                return accept(seller, saleId, part, key);
-            }
-        });
+        Sale.Terms terms = store.find(saleId).orElseThrow().terms();
+        Supplier<Refunded> attempt = () -> locked(Holding.of(terms), () -> accept(seller, saleId, part, key));
+        try {
+            return attempt.get();
+        } catch (TransferRefusedException | ProblemException e) {
+            // The sale may still be returning, or another replica may have changed the card meanwhile. The second
+            // answer has the real cause.
+            forgotten.awaitReturned(terms);
+            return attempt.get();
+        }
     }
 
     private <T> T locked(Holding holding, Supplier<T> work) {

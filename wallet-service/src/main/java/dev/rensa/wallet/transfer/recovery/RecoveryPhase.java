@@ -125,7 +125,7 @@ public final class RecoveryPhase {
     }
 
     /** Waits briefly, and returns whether the condition holds. */
-    private boolean await(BooleanSupplier condition) {
+    public boolean await(BooleanSupplier condition) {
         long start = System.nanoTime();
         while (!condition.getAsBoolean()) {
             if (System.nanoTime() - start >= maxWait.toNanos()

@@ -28,6 +28,7 @@ import dev.rensa.wallet.policy.Policy;
 import dev.rensa.wallet.store.JdbcPolicyStore;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.recovery.RecoveryNeed;
+import dev.rensa.wallet.transfer.recovery.RecoveryPhase;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -36,7 +37,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.FutureTask;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -444,9 +447,8 @@ class RecoveringShopTest {
         assertRefused("busy", () -> cafe.charge("coat", 200, 20));
     }
 
-    /** The refund holds the lock of its card, so its wait would stop the job that it waits for. */
     @Test
-    void shouldRefuseTheRefundOfAReturningSaleWithoutWaiting() {
+    void shouldLetASaleReturnWhileItsRefundWaits() {
         TestDatabase snapshot = cafe.snapshot();
         cafe.sell("coat", 200, 20);
         cafe.putBack(snapshot);
@@ -466,8 +468,19 @@ class RecoveringShopTest {
         cafe.shop = new ShopBench(node, patient, new TestClock());
         patient.runUntil(() -> patient.engine().phase().allows(RecoveryNeed.EVERYTHING));
 
-        assertTimeoutPreemptively(
-                Patience.BOUND, () -> assertRefused("busy", () -> cafe.refund("coat", 50L, null, "return")));
+        FutureTask<TillRefunds.Refunded> refund = new FutureTask<>(() -> cafe.refund("coat", 50L, null, "return"));
+        Thread till = Thread.ofPlatform().daemon().start(refund);
+        Patience.until("the refund waits for the sale", () -> refund.isDone() || isInRecoveryPhase(till));
+
+        assertTimeoutPreemptively(Patience.BOUND, cafe.shop.returning::round);
+
+        assertThat(refund).succeedsWithin(Patience.BOUND).returns(false, TillRefunds.Refunded::repeated);
+    }
+
+    private static boolean isInRecoveryPhase(Thread thread) {
+        return thread.getState() == Thread.State.TIMED_WAITING
+                && Stream.of(thread.getStackTrace())
+                        .anyMatch(frame -> frame.getClassName().equals(RecoveryPhase.class.getName()));
     }
 
     private void forgetARefundOf50() {
