@@ -112,9 +112,10 @@ public final class TillRefunds {
         try {
             return attempt.get();
         } catch (TransferRefusedException | ProblemException e) {
-            // The sale may still be returning, or another replica may have changed the card meanwhile. The second
-            // answer has the real cause.
-            forgotten.awaitReturned(terms);
+            if (e instanceof TransferRefusedException it && it.problem() == WalletProblem.BUSY) {
+                forgotten.awaitReturned(terms);
+            }
+            // Another replica may have changed the card meanwhile. The second answer has the real cause.
             return attempt.get();
         }
     }
