@@ -59,9 +59,7 @@ final class ConsensusInbox {
         long milestones = validator.slots().milestones();
         switch (content) {
             case QuorumMessage.Votes(var votes) ->
-                requireSigned(
-                        link,
-                        votes.stream().allMatch(vote -> validator.received(vote, counted -> passOn(counted, link))));
+                requireSigned(link, validator.received(votes, counted -> passOn(counted, link)));
             case QuorumMessage.Unreached(var validators) -> detours.received(link, validators);
             case QuorumMessage.Certificates(var certificates) -> {
                 peer.forgetUsed(block -> chain.find(block).isPresent());

@@ -59,6 +59,18 @@ final class RecentVotes {
         return Tally.Outcome.EVIDENCE;
     }
 
+    /** Compares two votes with each other, and keeps neither. They cause work only once for each validator. */
+    Tally.Outcome compare(Vote one, Vote other) {
+        if (accused.contains(one.validator()) || !other.contradicts(one)) {
+            return Tally.Outcome.IGNORED;
+        }
+        if (!one.isSignedFor(networkHash) || !other.isSignedFor(networkHash)) {
+            return Tally.Outcome.FORGED;
+        }
+        accuse(one, other);
+        return Tally.Outcome.EVIDENCE;
+    }
+
     private void accuse(Vote one, Vote other) {
         accused.add(one.validator());
         events.evidence(one, other);

@@ -123,6 +123,16 @@ final class Tally {
         return Outcome.COUNTED;
     }
 
+    /**
+     * Takes two votes that may be forwarded evidence. Their slot may be decided, and this node may have neither of them.
+     * Returns false if one is forged.
+     */
+    boolean receivedPair(Vote one, Vote other) {
+        boolean isOfValidator =
+                one.statement().epoch().equals(epochId) && epoch.validators().contains(one.validator());
+        return !isOfValidator || recent.compare(one, other) != Outcome.FORGED;
+    }
+
     /** Counts a valid vote of an open slot. */
     void count(Vote vote) {
         long before = slots.current();

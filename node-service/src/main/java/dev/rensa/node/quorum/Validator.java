@@ -179,8 +179,13 @@ final class Validator {
         return tally.received(certificate);
     }
 
-    /** Takes a vote from a peer, and reports it if it is new and valid. Returns false if it is forged. */
-    boolean received(Vote vote, Consumer<Vote> whenCounted) {
+    /** Takes the votes of one message, and reports those that are new and valid. Returns false if one is forged. */
+    boolean received(List<Vote> votes, Consumer<Vote> whenCounted) {
+        return votes.stream().allMatch(vote -> received(vote, whenCounted))
+                && (votes.size() != 2 || tally.receivedPair(votes.getFirst(), votes.getLast()));
+    }
+
+    private boolean received(Vote vote, Consumer<Vote> whenCounted) {
         Tally.Outcome outcome = tally.received(vote);
         if (outcome == Tally.Outcome.COUNTED) {
             whenCounted.accept(vote);

@@ -96,6 +96,60 @@ class HostilePeerTest {
     }
 
     @Test
+    void shouldAcceptForwardedEvidenceAboutADecidedSlot() {
+        ScriptedValidator liar = scene.others.getLast();
+        List<VoteStatement> lies = contradictionInADecidedSlot();
+
+        scene.tell(peer, ConsensusMessages.votes(liar.sign(lies.getFirst()), liar.sign(lies.getLast())));
+
+        assertThat(scene.world.accused()).containsExactly(liar.key());
+        assertThat(peer.points()).isZero();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1})
+    void shouldPenaliseEvidenceWithAForgedVote(int forgedIndex) {
+        ScriptedValidator accused = scene.others.getLast();
+        Vote[] votes = contradictionInADecidedSlot().stream().map(accused::sign).toArray(Vote[]::new);
+        votes[forgedIndex] =
+                new Vote(votes[forgedIndex].statement(), accused.key(), votes[1 - forgedIndex].signature());
+
+        scene.tell(peer, ConsensusMessages.votes(votes));
+
+        assertThat(scene.world.accused()).isEmpty();
+        assertThat(peer.points()).isEqualTo(100);
+    }
+
+    @Test
+    void shouldTakeNoEvidenceFromOtherKeysOtherEpochsOrEqualVotes() {
+        List<VoteStatement> lies = contradictionInADecidedSlot();
+        Vote[] ofStranger = lies.stream()
+                .map(lie -> Vote.sign(lie, node.chain().networkHash(), Money.key(4_711)))
+                .toArray(Vote[]::new);
+        Vote[] ofOtherEpoch = lies.stream()
+                .map(lie -> new VoteStatement(node.epoch().validators().epochId(1), slot, NOTARIZE, lie.block()))
+                .map(peer::sign)
+                .toArray(Vote[]::new);
+        Vote honest = peer.sign(lies.getFirst());
+
+        scene.tell(
+                peer,
+                ConsensusMessages.votes(ofStranger),
+                ConsensusMessages.votes(ofOtherEpoch),
+                ConsensusMessages.votes(honest, honest));
+
+        assertThat(scene.world.accused()).isEmpty();
+    }
+
+    /** The node decides the slot by its final certificate alone, so it has no vote to notarize. */
+    private List<VoteStatement> contradictionInADecidedSlot() {
+        Block block = scene.block();
+        scene.announce(block);
+        assertThat(node.chain().head().hash()).isEqualTo(block.hash());
+        return List.of(scene.statement(slot, NOTARIZE, block.hash()), scene.statement(slot, NOTARIZE, BlockHash.ZERO));
+    }
+
+    @Test
     void shouldNotLetAWrongBodyTakeThePlaceOfTheProposal() {
         Block block = scene.block();
         Block wrong = new Block(block.header(), List.of(peer.payment(node, Amount.ofMon(1))));
