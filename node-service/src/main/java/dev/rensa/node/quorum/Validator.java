@@ -181,8 +181,11 @@ final class Validator {
 
     /** Takes the votes of one message, and reports those that are new and valid. Returns false if one is forged. */
     boolean received(List<Vote> votes, Consumer<Vote> whenCounted) {
+        // Later votes of an accused key are not compared, so old evidence about its own key could hide a running copy.
+        boolean mayBeEvidence =
+                votes.size() == 2 && !votes.getFirst().validator().equals(self);
         return votes.stream().allMatch(vote -> received(vote, whenCounted))
-                && (votes.size() != 2 || tally.receivedPair(votes.getFirst(), votes.getLast()));
+                && (!mayBeEvidence || tally.receivedPair(votes.getFirst(), votes.getLast()));
     }
 
     private boolean received(Vote vote, Consumer<Vote> whenCounted) {

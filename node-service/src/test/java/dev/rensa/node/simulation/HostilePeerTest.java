@@ -121,6 +121,39 @@ class HostilePeerTest {
     }
 
     @Test
+    void shouldVerifyNoFurtherEvidenceAgainstAnAccusedValidator() {
+        ScriptedValidator liar = scene.others.getLast();
+        Vote[] votes = contradictionInADecidedSlot().stream().map(liar::sign).toArray(Vote[]::new);
+        scene.tell(peer, ConsensusMessages.votes(votes));
+
+        votes[0] = new Vote(votes[0].statement(), liar.key(), votes[1].signature());
+        scene.tell(peer, ConsensusMessages.votes(votes));
+
+        assertThat(peer.points()).isZero();
+    }
+
+    @Test
+    void shouldNoticeACopyOfItselfAfterOldEvidenceAboutItsKey() {
+        node.markAsFaulty();
+        scene.tell(
+                peer,
+                ConsensusMessages.votes(contradictionInADecidedSlot().stream()
+                        .map(this::signAsCopy)
+                        .toArray(Vote[]::new)));
+        long next = node.slot();
+        assertThat(scene.votesFor(scene.block())).isTrue();
+        assertThat(scene.world.halted()).isEmpty();
+
+        scene.tell(peer, ConsensusMessages.votes(signAsCopy(scene.statement(next, NOTARIZE, BlockHash.ZERO))));
+
+        assertThat(scene.world.halted()).containsExactly(node);
+    }
+
+    private Vote signAsCopy(VoteStatement statement) {
+        return Vote.sign(statement, node.chain().networkHash(), SimulatedNode.keyOf(0));
+    }
+
+    @Test
     void shouldTakeNoEvidenceFromOtherKeysOtherEpochsOrEqualVotes() {
         List<VoteStatement> lies = contradictionInADecidedSlot();
         Vote[] ofStranger = lies.stream()
