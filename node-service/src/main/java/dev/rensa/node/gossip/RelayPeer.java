@@ -150,7 +150,7 @@ final class RelayPeer {
         told.add(id);
     }
 
-    /** The peer may have lost the transaction, because it was in an abandoned block or invalid for a while. */
+    /** The peer may have lost the transaction, because it was in an abandoned block, replaced, or invalid for a while. */
     void abandoned(long id) {
         has.remove(id);
         told.remove(id);

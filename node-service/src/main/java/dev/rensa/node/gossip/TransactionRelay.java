@@ -45,6 +45,9 @@ public final class TransactionRelay {
     /** How often unanswered requests are checked. */
     static final long SWEEP_MILLIS = 500;
 
+    /** How long a transaction waits before it is announced again, and the shortest pause between such rounds. */
+    static final long REPEAT_MILLIS = 10_000;
+
     private static final Rejection SILENT =
             new Rejection(RejectionReason.TIMED_OUT, "the peer announced transactions but did not deliver them");
 
@@ -66,6 +69,7 @@ public final class TransactionRelay {
     private final BurstPatience patience;
 
     private long flushedMillis;
+    private long repeatedMillis;
     private boolean flushing;
     private boolean sweeping;
 
@@ -343,6 +347,24 @@ public final class TransactionRelay {
             }
         }
         received.tryAgain();
+        if (!change.connected().isEmpty()) {
+            repeatLeftOut(change.connected().getLast());
+        }
+    }
+
+    /** The maker of the block may have dropped these transactions. They stay old, so no compact block prefills them. */
+    private void repeatLeftOut(Block newest) {
+        long now = clock.millis();
+        if (Math.abs(now - repeatedMillis) < REPEAT_MILLIS) {
+            return;
+        }
+        repeatedMillis = now;
+        for (Transaction transaction : mempool.leftOutOf(newest, now - REPEAT_MILLIS, RelayPeer.MAX_ANNOUNCED)) {
+            long id = transaction.id().prefix();
+            peers.values().forEach(peer -> peer.abandoned(id));
+            offers.add(transaction);
+            announceIfWaiting(id);
+        }
     }
 
     private ReceivedTransactions.Listener admissionListener() {

@@ -36,6 +36,10 @@
 /// dropped it too. Transactions for which the mempool has no room wait apart from the others, so that a flood does
 /// not displace those.
 ///
+/// **A transaction that blocks leave out is announced again.** Peers can drop a transaction that stays valid, for
+/// example for a replacement that then expires. A node that makes no blocks would keep it until it expires too. Only
+/// a half-empty block causes the repetition, so a full or stopped network gets no further traffic.
+///
 /// **Limits count bytes as well as transactions.** A transaction of version 2 can be a hundred times as large as
 /// a coin payment.
 @NullMarked

@@ -4,6 +4,7 @@ import dev.rensa.node.chain.ChainView;
 import dev.rensa.node.chain.LedgerClock;
 import dev.rensa.node.chain.block.ChainChange;
 import dev.rensa.node.chain.block.HeaderTemplate;
+import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.crypto.TransactionId;
 import dev.rensa.protocol.execution.BlockContext;
@@ -257,6 +258,18 @@ public final class Mempool {
     /** Counts additions and removals, so it changes whenever the content does. Writer thread only. */
     public long changes() {
         return index.changes();
+    }
+
+    /** The pending transactions that arrived before a time, oldest first. Empty unless the block is half empty. */
+    public List<Transaction> leftOutOf(Block newest, long arrivedMillis, int most) {
+        if (newest.transactionBytes() > chain.genesis().maxBlockBytes() / 2) {
+            return List.of();
+        }
+        return index.olderThan(arrivedMillis).stream()
+                .filter(PooledTransaction::isPending)
+                .limit(most)
+                .map(PooledTransaction::transaction)
+                .toList();
     }
 
     /** All waiting transactions, each sender's in nonce order. They are all accepted if offered again in this order. */

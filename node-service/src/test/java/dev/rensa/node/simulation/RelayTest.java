@@ -376,6 +376,50 @@ class RelayTest {
                 .containsExactly(new Message.Transactions(List.of(transaction)));
     }
 
+    @Test
+    void shouldOfferAgainWhatABlockWithRoomHasLeftOut() {
+        ScriptedPeer peer = peer(1);
+        Transaction leftOut = transfer(0);
+        ShortIds id = ShortIds.of(List.of(leftOut.id()));
+        peer.says(new Message.Transactions(List.of(leftOut, transfer(5))));
+        world.runFor(11_000);
+        peer.says(new Message.Transactions(List.of(transfer(1))));
+
+        List<Message.AnnounceTransactions> afterBlock = announcedAfter(mineElsewhere(), peer);
+        peer.says(new Message.GetTransactions(id));
+
+        assertThat(afterBlock)
+                .as("neither the queued nor the new one")
+                .containsExactly(new Message.AnnounceTransactions(id));
+        assertThat(peer.heard(Message.Transactions.class)).containsExactly(new Message.Transactions(List.of(leftOut)));
+        assertThat(announcedAfter(mineElsewhere(), peer)).as("a second later").isEmpty();
+        world.runFor(10_000);
+        assertThat(announcedAfter(mineElsewhere(), peer)).hasSize(1);
+    }
+
+    @Test
+    void shouldRepeatNothingAfterAFullBlock() {
+        ScriptedPeer peer = peer(1);
+        peer.says(new Message.Transactions(List.of(transfer(0))));
+        Transaction[] others = LongStream.range(0, 200)
+                .mapToObj(nonce -> world.money().sign(Money.account(2), nonce, ANYONE, COIN, 20, 0))
+                .toArray(Transaction[]::new);
+        peer.says(new Message.Transactions(List.of(others)));
+        world.runFor(11_000);
+
+        Block full = mineElsewhere(others);
+
+        assertThat(full.transactions()).hasSizeLessThan(others.length);
+        assertThat(announcedAfter(full, peer)).isEmpty();
+    }
+
+    private List<Message.AnnounceTransactions> announcedAfter(Block block, ScriptedPeer peer) {
+        peer.says(compact(block));
+        world.runFor(1_000);
+        assertThat(node.chain().head().hash()).isEqualTo(block.hash());
+        return peer.heard(Message.AnnounceTransactions.class);
+    }
+
     private ScriptedPeer peer(int number) {
         return new ScriptedPeer(node, number, node.chain().head());
     }
