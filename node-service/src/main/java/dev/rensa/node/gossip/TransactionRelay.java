@@ -359,7 +359,7 @@ public final class TransactionRelay {
             return;
         }
         repeatedMillis = now;
-        for (Transaction transaction : mempool.leftOutOf(newest, now - REPEAT_MILLIS, RelayPeer.MAX_ANNOUNCED)) {
+        for (Transaction transaction : mempool.leftOutOf(newest, REPEAT_MILLIS, RelayPeer.MAX_ANNOUNCED, now)) {
             long id = transaction.id().prefix();
             peers.values().forEach(peer -> peer.abandoned(id));
             offers.add(transaction);

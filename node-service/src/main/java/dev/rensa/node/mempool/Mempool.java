@@ -260,13 +260,16 @@ public final class Mempool {
         return index.changes();
     }
 
-    /** The pending transactions that arrived before a time, oldest first. Empty unless the block is half empty. */
-    public List<Transaction> leftOutOf(Block newest, long arrivedMillis, int most) {
+    /**
+     * The pending transactions that a half-empty block has left out, oldest first. Those past half of the expiry are
+     * omitted, because two nodes could otherwise give an expired transaction back to each other forever.
+     */
+    public List<Transaction> leftOutOf(Block newest, long minAgeMillis, int most, long now) {
         if (newest.transactionBytes() > chain.genesis().maxBlockBytes() / 2) {
             return List.of();
         }
-        return index.olderThan(arrivedMillis).stream()
-                .filter(PooledTransaction::isPending)
+        return index.olderThan(now - minAgeMillis).stream()
+                .filter(entry -> entry.isPending() && now - entry.arrivedMillis() < limits.expiryMillis() / 2)
                 .limit(most)
                 .map(PooledTransaction::transaction)
                 .toList();

@@ -398,6 +398,16 @@ class RelayTest {
     }
 
     @Test
+    void shouldNotRepeatWhatMayHaveExpiredAtAPeer() {
+        ScriptedPeer peer = peer(1);
+        peer.says(new Message.Transactions(List.of(transfer(0))));
+        world.runFor(MempoolLimits.DEFAULT.expiryMillis() / 2);
+
+        assertThat(announcedAfter(mineElsewhere(), peer)).isEmpty();
+        assertThat(node.mempool().contains(transfer(0).id())).isTrue();
+    }
+
+    @Test
     void shouldRepeatNothingAfterAFullBlock() {
         ScriptedPeer peer = peer(1);
         peer.says(new Message.Transactions(List.of(transfer(0))));
