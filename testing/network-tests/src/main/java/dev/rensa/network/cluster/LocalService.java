@@ -13,8 +13,6 @@ import org.jspecify.annotations.Nullable;
 /** A node, wallet or explorer that keeps its ports and its data through restarts. */
 public abstract class LocalService {
 
-    private static final Duration READY_BOUND = Duration.ofMinutes(3);
-
     /** The system properties of the next start. */
     final Map<String, String> settings;
 
@@ -67,12 +65,12 @@ public abstract class LocalService {
 
     /** Waits until the readiness probe answers 200. A wallet or explorer then has its database and a node. */
     public void awaitReady() {
-        running().awaitReady(managementPort, READY_BOUND);
+        running().awaitReady(managementPort);
     }
 
     /** Waits until the liveness probe answers 200. */
     public void awaitLive() {
-        running().awaitLive(managementPort, READY_BOUND);
+        running().awaitLive(managementPort);
     }
 
     /** Whether the probe {@code ready} or {@code live} answers 200 now. */

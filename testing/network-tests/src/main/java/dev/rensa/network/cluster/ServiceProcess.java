@@ -20,6 +20,9 @@ import java.util.stream.Stream;
 /** One packaged Quarkus service as a process, its output in a file. */
 public final class ServiceProcess {
 
+    /** A start can take two minutes while other tests share the cores. */
+    private static final Duration START_BOUND = Duration.ofMinutes(3);
+
     private static final Duration STOP_BOUND = Duration.ofSeconds(15);
     private static final HttpClient HTTP =
             HttpClient.newBuilder().connectTimeout(Duration.ofSeconds(2)).build();
@@ -114,26 +117,26 @@ public final class ServiceProcess {
     }
 
     /** Waits until the liveness probe on the management port answers 200: it serves, but may still be catching up. */
-    public void awaitLive(int managementPort, Duration bound) {
-        awaitProbe("live", managementPort, bound);
+    public void awaitLive(int managementPort) {
+        awaitProbe("live", managementPort);
     }
 
     /** Waits until the readiness probe on the management port answers 200. */
-    public void awaitReady(int managementPort, Duration bound) {
-        awaitProbe("ready", managementPort, bound);
+    public void awaitReady(int managementPort) {
+        awaitProbe("ready", managementPort);
     }
 
     /** The same for a service that does not listen on loopback. */
-    public void awaitReady(URI management, Duration bound) {
-        awaitProbe("ready", management, bound);
+    public void awaitReady(URI management) {
+        awaitProbe("ready", management);
     }
 
-    private void awaitProbe(String probe, int managementPort, Duration bound) {
-        awaitProbe(probe, URI.create("http://127.0.0.1:" + managementPort), bound);
+    private void awaitProbe(String probe, int managementPort) {
+        awaitProbe(probe, URI.create("http://127.0.0.1:" + managementPort));
     }
 
-    private void awaitProbe(String probe, URI management, Duration bound) {
-        Await.until(name + " is " + probe, bound, this::logTail, () -> {
+    private void awaitProbe(String probe, URI management) {
+        Await.until(name + " is " + probe, START_BOUND, this::logTail, () -> {
             if (!process.isAlive()) {
                 throw new AssertionError(name + " ended with " + process.exitValue() + ": " + logTail());
             }

@@ -76,7 +76,7 @@ class StopWithoutNodeIT {
                                     .formatted(gone.getLocalPort(), silent.getLocalPort())));
             // All nodes are asked together, so this connection shows that the requests have begun.
             try (Socket _ = silent.accept()) {
-                process.awaitLive(ports.getLast(), BOUND);
+                process.awaitLive(ports.getLast());
 
                 assertThat(process.terminate(BOUND)).isEqualTo(TERMINATED);
                 assertThat(Files.readAllLines(process.log()))

@@ -12,7 +12,6 @@ import java.util.TreeMap;
 /** A packaged node on a machine of its own, set up as the chart sets it up. Its data outlive it. */
 final class Pod {
 
-    private static final Duration READY_BOUND = Duration.ofSeconds(60);
     private static final Duration STOP_BOUND = Duration.ofSeconds(15);
 
     private final String name;
@@ -65,7 +64,7 @@ final class Pod {
         if (process == null) {
             throw new IllegalStateException(name + " does not run");
         }
-        process.awaitReady(URI.create("http://" + machine.deskAddress() + ":9000"), READY_BOUND);
+        process.awaitReady(URI.create("http://" + machine.deskAddress() + ":9000"));
     }
 
     /** SIGTERM, as a pod gets it that is deleted. */
