@@ -8,8 +8,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Creates the empty tables of packed payments, which the package {@code store.packed} explains. It reads and changes no
- * payment. Only a new database starts with packing switched on, because no older version has used it.
+ * Creates the empty tables of packed payments. It reads and changes no payment. Only a new database starts with
+ * packing switched on, because no older version has used it.
  */
 public class V70__packed_history extends StatementMigration {
     /** Every BIGINT that names something is a fingerprint. A place is the height times 2^24, plus the position. */
