@@ -2,6 +2,7 @@ package dev.rensa.network.fault;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rensa.fixture.Patience;
 import dev.rensa.network.cluster.LocalPorts;
 import dev.rensa.network.cluster.ServiceProcess;
 import java.io.IOException;
@@ -90,7 +91,7 @@ class StopWithoutNodeIT {
 
     private static ServerSocket listen() throws IOException {
         ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
-        socket.setSoTimeout((int) BOUND.toMillis());
+        socket.setSoTimeout(Patience.MILLIS);
         return socket;
     }
 }
