@@ -38,7 +38,9 @@ final class NewcomerBench {
             LocalNode newcomer = alone.nodes().getFirst();
             lines.connect(Stream.concat(Stream.of(newcomer), sources.stream()).toList());
             lines.to(0).imitateLoss();
-            CompletableFuture<Long> plain = CompletableFuture.supplyAsync(() -> copyNanos(ledgerBytes));
+            // The common pool has one thread on two cores, and the HTTP client delivers its answers there.
+            CompletableFuture<Long> plain =
+                    CompletableFuture.supplyAsync(() -> copyNanos(ledgerBytes), Thread::startVirtualThread);
             newcomer.start();
             Await.until(
                     "the newcomer dials",
