@@ -141,6 +141,15 @@ class ValidatorCommandsTest {
     }
 
     @Test
+    void shouldSayWhatTheValidatorsTolerateAfterAChangeBeforeItVotes() {
+        String stranger = "79be667ef9dcbbac55a06295ce870b07029bfcdb2dce28d959f2815b16f81798";
+
+        assertThat(run("remove node-1").err()).contains("With 1 validator, 0 may be down and 0 may be malicious.");
+        assertThat(one.sent).isEmpty();
+        assertThat(run("add " + stranger).err()).contains("With 3 validators, 1 may be down and 0 may be malicious.");
+    }
+
+    @Test
     void shouldShowTheStandstillInTheStatusOfAWallet() {
         String standstill = "'standstill':{'code':'votes-lost','message':'It waits.','command':'validators resume'}";
         one.on(

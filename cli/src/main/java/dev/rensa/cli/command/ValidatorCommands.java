@@ -10,6 +10,7 @@ import dev.rensa.cli.terminal.TextTable;
 import dev.rensa.client.http.HttpCall;
 import dev.rensa.client.json.JsonObject;
 import dev.rensa.protocol.api.ValidatorsView.ValidatorView;
+import dev.rensa.protocol.quorum.FaultTolerance;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
@@ -148,6 +149,10 @@ public final class ValidatorCommands {
                 .findFirst()
                 .orElse(validators.getFirst());
         JsonObject before = witness.ask(VALIDATORS);
+        int after = keys(before).size() + (add ? 1 : -1);
+        if (keys(before).contains(key) != add && after > 0) {
+            session.terminal().note(new FaultTolerance(after).inWords());
+        }
         if (!add && keys(before).contains(key)) {
             KnownMembers.of(witness).afterRemoval(key).ifPresent(session.terminal()::note);
             session.terminal().confirm("Let " + names(validators) + " vote for the removal of " + node + "?");

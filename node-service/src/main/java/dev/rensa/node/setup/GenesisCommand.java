@@ -15,6 +15,7 @@ import dev.rensa.protocol.member.MemberLine;
 import dev.rensa.protocol.member.MemberList;
 import dev.rensa.protocol.mnemonic.Mnemonic;
 import dev.rensa.protocol.money.Amount;
+import dev.rensa.protocol.quorum.FaultTolerance;
 import dev.rensa.protocol.quorum.Validators;
 import dev.rensa.protocol.state.AssetState;
 import dev.rensa.protocol.text.Printable;
@@ -175,6 +176,7 @@ final class GenesisCommand implements Callable<Integer> {
                 + genesis.allocations().size() + ".");
         summary(genesis).forEach(line -> out.println("  " + line));
         members.ifPresent(list -> list.members().forEach(member -> out.println("  validator     " + member)));
+        out.println(new FaultTolerance(keys.size()).inWords());
         out.println();
         next.forEach(out::println);
         out.flush();

@@ -69,6 +69,7 @@ class SetupCommandsTest {
                 .isZero();
 
         assertThat(text().lines()).contains(line, owner, "  ./rensa up --genesis genesis.json");
+        assertThat(text()).contains("With 1 validator, 0 may be down and 0 may be malicious.");
         assertThat(read("bank/values.yaml"))
                 .contains("members:\n  name: \"bank\"\n  address: \"[2001:db8::7]:7400\"\n");
         assertThat(read("network/members.txt")).isEqualTo(line + "\n");

@@ -13,6 +13,7 @@ import dev.rensa.protocol.member.MemberLine;
 import dev.rensa.protocol.member.MemberList;
 import dev.rensa.protocol.member.ValidatorKeyText;
 import dev.rensa.protocol.money.Amount;
+import dev.rensa.protocol.quorum.FaultTolerance;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -104,6 +105,9 @@ final class Founding {
                 .filter(member -> !validators.contains(member.key()))
                 .forEach(member -> row("reader", member.toString()));
         describeBalances(genesis);
+        if (!validators.isEmpty()) {
+            terms.add(new FaultTolerance(validators.size()).inWords());
+        }
         if (!validators.contains(own)) {
             terms.add("Your key is not among the validators, so your node does not vote.");
         } else {

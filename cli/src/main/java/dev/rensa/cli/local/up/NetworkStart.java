@@ -15,6 +15,7 @@ import dev.rensa.cli.local.RunningProcess;
 import dev.rensa.cli.terminal.CommandFailure;
 import dev.rensa.cli.terminal.Terminal;
 import dev.rensa.protocol.member.InvalidMemberException;
+import dev.rensa.protocol.quorum.FaultTolerance;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -218,6 +219,9 @@ public final class NetworkStart {
             stopOutdated(processes.running(), network);
         }
         if (running.isEmpty()) {
+            if (options.quorum != null && !home.hasGenesis()) {
+                terminal.announce(new FaultTolerance(options.quorum).inWords());
+            }
             genesis.install(new NodeProgram(home, terminal));
             FolderGroup.createIfMissing(home);
         }

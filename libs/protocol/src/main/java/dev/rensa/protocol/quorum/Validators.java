@@ -41,12 +41,12 @@ public record Validators(List<PublicKey> keys) {
 
     /** The number of malicious validators that the ledger tolerates. */
     public int tolerated() {
-        return (keys.size() - 1) / 3;
+        return new FaultTolerance(keys.size()).malicious();
     }
 
-    /** The number of matching votes required for a decision. Any two quorums share an honest validator. */
+    /** The number of matching votes required for a decision. */
     public int quorum() {
-        return (keys.size() + tolerated()) / 2 + 1;
+        return new FaultTolerance(keys.size()).quorum();
     }
 
     /** The validators take turns. */
