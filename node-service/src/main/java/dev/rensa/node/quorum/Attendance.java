@@ -11,6 +11,14 @@ import java.util.TreeMap;
  * Decides which leaders this node waits for. A distant validator that has fallen behind follows the final blocks, and
  * its votes come too late. It catches up only if the others wait in its slot. So a recent height counts like a vote.
  * Times are monotonic. Writer thread only.
+ *
+ * <p>Example: four validators are in slot 20, and its leader last voted in slot 15.
+ *
+ * <ol>
+ *   <li>The leader has missed a whole turn, so it is {@linkplain #isQuiet quiet}, and this node asks for its position.
+ *   <li>If the leader answers with a height that this node had in the last 2 s, this node waits for its proposal.
+ *   <li>Otherwise the leader is {@linkplain #isAbsent absent}, and this node votes to skip slot 20 at once.
+ * </ol>
  */
 final class Attendance {
 

@@ -15,6 +15,14 @@ import java.util.stream.Stream;
  * Routes messages around missing links between validators (rule P-31 in docs/reference/protocol-peers.md). Each
  * validator announces the validators that it cannot reach, and its peers forward the messages of those validators. In a
  * full mesh all lists are empty, so nothing is forwarded. Writer thread only.
+ *
+ * <p>Example: A has no link to C, and B has links to both.
+ *
+ * <ol>
+ *   <li>A tells B that it cannot reach C, and C tells B that it cannot reach A.
+ *   <li>B counts a vote of C. {@link #needing} names A, so B forwards the vote there.
+ *   <li>If no block follows, B's {@link #repeat} sends A the recent votes of C again.
+ * </ol>
  */
 final class Detours {
 

@@ -17,7 +17,17 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** What a validator asks its operator, and what a confirmation does. Writer thread only. */
+/**
+ * What a validator asks its operator, and what a confirmation does. Writer thread only.
+ *
+ * <p>Example: one of two validators has lost its volume, so no slot can end.
+ *
+ * <ol>
+ *   <li>{@link #aboutVotes} finds that a quorum is connected, and that nobody reports a later position.
+ *   <li>It returns a question with the risk, and with a hash of that text and of the head as its situation.
+ *   <li>The operator confirms that situation. If it still holds, {@link #confirm} lets the validator vote.
+ * </ol>
+ */
 final class OperatorQuestions {
 
     /** A situation is no secret. Its name must only differ from those of other situations. */
@@ -103,7 +113,7 @@ final class OperatorQuestions {
         List<PublicKey> ahead = others(
                 key -> validator.permit().answerOf(key).filter(this::isAhead).isPresent());
         if (!validator.isWaitingForOthers()
-                || validator.permit().hasAllVotes()
+                || !validator.permit().lacksVotesFor(validator.slots().current())
                 || validators.size() - unheard.size() < validators.quorum()
                 || ahead.size() > validators.tolerated()) {
             return Optional.empty();

@@ -30,6 +30,17 @@ import org.jspecify.annotations.Nullable;
  * Sends proposed blocks as short ids of their transactions, and rebuilds received proposals from the mempool. Missing
  * transactions are requested from the sender. A block is rebuilt only after a vote or certificate has named it. Until
  * then only the newest compact form of each validator is kept. Writer thread only.
+ *
+ * <p>Example: the leader proposes a block of 100 transactions, and this node has 98 of them.
+ *
+ * <ol>
+ *   <li>The compact block arrives, and is kept as the leader's offer.
+ *   <li>The leader's vote names the block, so {@link #fetch} rebuilds it from the mempool.
+ *   <li>The node requests the two missing transactions from the leader, unless the relay delivers them first.
+ *   <li>The block is complete, its root is right, and it goes to the validator.
+ * </ol>
+ *
+ * <p>Without an offer or an answer in time, the node asks all validators for the block, with growing pauses.
  */
 final class Proposals {
 
@@ -159,7 +170,7 @@ final class Proposals {
                     && offer.compact().header().parent().equals(head)
                     && search.tried.add(link)) {
                 offers.remove(link);
-                if (take(offer, link, search)) {
+                if (rebuildFrom(offer, link, search)) {
                     return true;
                 }
             }
@@ -167,29 +178,29 @@ final class Proposals {
         return false;
     }
 
-    private boolean take(Offer offer, PeerLink link, Search search) {
+    private boolean rebuildFrom(Offer offer, PeerLink link, Search search) {
         Rebuild begun = search.rebuilds.get(link);
         if (begun != null) {
-            // A full link drops an answer, but a slow one still has it.
+            // Ask again, unless the response is still in transit.
             if (!link.isDelivering()
                     || !owed.getOrDefault(link, new ArrayDeque<>()).contains(offer.hash())) {
                 ask(link, begun);
             }
             return false;
         }
-        Rebuild rebuild = begin(offer);
+        Rebuild rebuild = fillFromMempool(offer);
         if (rebuild.isComplete()) {
-            return end(search, link, rebuild);
+            return deliver(search, link, rebuild);
         }
         search.rebuilds.put(link, rebuild);
         open.add(rebuild, false, () -> ask(link, rebuild), () -> {
-            end(search, link, rebuild);
+            deliver(search, link, rebuild);
             whenLate.run();
         });
         return false;
     }
 
-    private @Nullable Rebuild drop(Search search, PeerLink link) {
+    private @Nullable Rebuild closeRebuild(Search search, PeerLink link) {
         Rebuild rebuild = search.rebuilds.remove(link);
         if (rebuild != null) {
             open.remove(rebuild);
@@ -197,7 +208,7 @@ final class Proposals {
         return rebuild;
     }
 
-    private Rebuild begin(Offer offer) {
+    private Rebuild fillFromMempool(Offer offer) {
         Rebuild rebuild = new Rebuild(offer.compact(), offer.hash(), random.nextLong());
         if (!rebuild.isAmbiguous() && !rebuild.isComplete()) {
             known.accept(rebuild::offer);
@@ -222,15 +233,15 @@ final class Proposals {
             return false;
         }
         Search search = searches.get(answer.block());
-        Rebuild rebuild = search == null ? null : drop(search, link);
+        Rebuild rebuild = search == null ? null : closeRebuild(search, link);
         if (search != null && rebuild != null && rebuild.complete(answer.transactions())) {
-            end(search, link, rebuild);
+            deliver(search, link, rebuild);
         }
         return true;
     }
 
     /** Returns false if the root is wrong. A different local transaction may have had the same short id. */
-    private boolean end(Search search, PeerLink link, Rebuild rebuild) {
+    private boolean deliver(Search search, PeerLink link, Rebuild rebuild) {
         search.rebuilds.remove(link);
         Block block = rebuild.block();
         boolean isWhole = block.computedRoot().equals(block.header().transactionsRoot());
@@ -246,7 +257,7 @@ final class Proposals {
         offers.remove(link);
         owed.remove(link);
         for (Search search : searches.values()) {
-            drop(search, link);
+            closeRebuild(search, link);
             search.tried.remove(link);
         }
     }

@@ -12,7 +12,6 @@ import dev.rensa.node.peer.link.PeerLink;
 import dev.rensa.node.peer.link.Timers;
 import dev.rensa.node.peer.message.Message;
 import dev.rensa.node.quorum.finality.EpochState;
-import dev.rensa.node.quorum.finality.Epochs;
 import dev.rensa.node.quorum.finality.FinalityReader;
 import dev.rensa.node.quorum.finality.VotingConsensus;
 import dev.rensa.node.quorum.rules.ArmingOrder;
@@ -44,6 +43,16 @@ import java.util.random.RandomGenerator;
 /**
  * Runs the consensus of a quorum network between the connections and the rest of a node. The rest sees only final blocks, and
  * treats them as mined ones. Writer thread only.
+ *
+ * <p>Example: the vote arrives that makes a block final.
+ *
+ * <ol>
+ *   <li>{@link QuorumRouter} gives the message to {@link ConsensusInbox}, which lets the {@link Validator} count it.
+ *   <li>{@link #step} runs the validator, provided that the chain has the block of its newest final header.
+ *   <li>The validator calls {@link #finalized}. The chain checks the header against the certificate, and connects the
+ *       block.
+ *   <li>{@link #followChain} moves the validator to the new head. It does the same after a download from a peer.
+ * </ol>
  */
 public final class QuorumNode implements PeerEvents, ValidatorHost {
 
@@ -139,7 +148,7 @@ public final class QuorumNode implements PeerEvents, ValidatorHost {
         this.timers = clocks.timers();
         this.ballot = new Ballot(storage);
         this.evidence = new Evidence(storage);
-        this.ownVotes = new OwnVotes(storage, self.key());
+        this.ownVotes = new OwnVotes(storage, self.key(), consensus.state());
         this.validator = new Validator(
                 chain.networkHash(),
                 chain.genesis(),
@@ -168,9 +177,7 @@ public final class QuorumNode implements PeerEvents, ValidatorHost {
      * before {@link #start}. It has no effect on a storage with a history.
      */
     public void markFirstStart() {
-        if (!ownVotes.isKnown()) {
-            ownVotes.permitFrom(0, List.of());
-        }
+        ownVotes.markFirstStart();
     }
 
     /** Whether a quorum without a history may begin at block 0, or not even all may. Call it before {@link #start}. */
@@ -185,7 +192,7 @@ public final class QuorumNode implements PeerEvents, ValidatorHost {
 
     /** Starts participating in the consensus. Call it once. */
     public void start() {
-        validator.start();
+        validator.start(chain.bestHeader().height());
         tick();
     }
 
@@ -366,9 +373,7 @@ public final class QuorumNode implements PeerEvents, ValidatorHost {
 
     @Override
     public boolean isNewValidator() {
-        return height() == 0
-                || consensus.beginsAgainAt(chain.head().hash())
-                || consensus.epochs().ends().contains(new Epochs.End(height(), self.key()));
+        return consensus.isNewValidatorAt(height(), chain.head().hash(), self.key());
     }
 
     @Override
@@ -377,8 +382,14 @@ public final class QuorumNode implements PeerEvents, ValidatorHost {
     }
 
     @Override
-    public boolean isAtEndOfEpoch() {
-        return consensus.epochs().isEnd(height());
+    public boolean isBeforeOpeningSlot() {
+        return consensus.opensAfter(height(), chain.head().hash());
+    }
+
+    @Override
+    public Optional<BlockHeader> newestHeaderOf(long epoch) {
+        long height = consensus.epochs().endOf(epoch).orElse(chain.bestHeader().height());
+        return chain.bestAt(height).map(BlockEntry::header);
     }
 
     @Override

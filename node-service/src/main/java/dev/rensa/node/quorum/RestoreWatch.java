@@ -18,6 +18,15 @@ import org.jspecify.annotations.Nullable;
 /**
  * Notices that the ledger was restored from a backup while this node kept later blocks of the lost history. The proof
  * is a certificate from after a restore, for a block that cannot be on this node's chain. Writer thread only.
+ *
+ * <p>Example: this node has blocks up to 90, and the operators have restored a backup that ends at 80.
+ *
+ * <ol>
+ *   <li>A peer shows another block 81, whose certificate has a slot that only a restore can reach.
+ *   <li>The certificate is verified against the validators who decided this node's block 81.
+ *   <li>If those are the present validators, the node stops following and voting. Former validators only cause a
+ *       warning, because their keys may have leaked.
+ * </ol>
  */
 final class RestoreWatch {
 

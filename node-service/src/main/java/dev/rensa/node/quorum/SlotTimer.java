@@ -4,7 +4,18 @@ import dev.rensa.protocol.genesis.Genesis;
 import java.util.OptionalLong;
 import java.util.function.LongSupplier;
 
-/** Decides when a validator proposes, skips a slot and repeats its votes. Times are monotonic. Writer thread only. */
+/**
+ * Decides when a validator proposes, skips a slot and repeats its votes. Times are monotonic. Writer thread only.
+ *
+ * <p>Example: a payment arrives, and the leader is silent.
+ *
+ * <ol>
+ *   <li>The first call of {@link #hasExpired} starts the timeout of 2 s. It does not run while nothing waits.
+ *   <li>After one second {@link #takeRepetition} lets the validator repeat its position and votes.
+ *   <li>The timeout expires, and the validator votes to skip. In the next slot the timeout is 2.5 s.
+ *   <li>The next leader's block becomes final, and the timeout is 2 s again.
+ * </ol>
+ */
 final class SlotTimer {
 
     /**

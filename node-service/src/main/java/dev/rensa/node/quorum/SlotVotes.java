@@ -31,6 +31,10 @@ final class SlotVotes {
         return Optional.ofNullable(of(kind).get(validator));
     }
 
+    Optional<Vote> anyVote(VoteKind kind) {
+        return of(kind).values().stream().findFirst();
+    }
+
     boolean hasNotarized(PublicKey validator, BlockHash block) {
         Vote vote = of(VoteKind.NOTARIZE).get(validator);
         return vote != null && vote.statement().block().equals(block);

@@ -18,7 +18,19 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 
-/** The slots since the newest final block, up to the first that is not decided. Writer thread only. */
+/**
+ * The slots since the newest final block, up to the first that is not decided. Writer thread only.
+ *
+ * <p>Example: the head became final in slot 4. Slot 5 has notarized block A, and slot 6 was skipped.
+ *
+ * <ol>
+ *   <li>Both slots are decided, so the {@link #current} slot is 7.
+ *   <li>{@link #permits} walks back from there. It passes the skipped slot 6, and stops at slot 5.
+ *   <li>A may be final already, so it is the only block that slot 7 may notarize.
+ *   <li>If slot 5 also gets a <i>skip</i> certificate, A cannot be final there. The walk then reaches the head, and a
+ *       new block is permitted too.
+ * </ol>
+ */
 final class Slots {
 
     /** How far ahead of the current slot votes are kept. */

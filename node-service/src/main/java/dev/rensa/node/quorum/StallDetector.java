@@ -15,7 +15,17 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Detects that no block becomes final, and finds the cause. Times are monotonic. Writer thread only. */
+/**
+ * Detects that no block becomes final, and finds the cause. Times are monotonic. Writer thread only.
+ *
+ * <p>Example: a payment waits, and two of four validators are down.
+ *
+ * <ol>
+ *   <li>Each tick calls {@link #look}. Neither head nor headers move, although a block is due.
+ *   <li>After 10 s the node counts as stalled, and {@link #ofValidator} tries the causes in a fixed order.
+ *   <li>The first one that holds is reported, here {@code validators-missing}. The next block ends the report.
+ * </ol>
+ */
 final class StallDetector {
 
     /** Several usual leader timeouts, so that a skipped slot is not reported as a stall. */

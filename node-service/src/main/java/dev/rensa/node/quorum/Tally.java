@@ -8,11 +8,25 @@ import dev.rensa.protocol.quorum.Vote;
 import dev.rensa.protocol.quorum.VoteKind;
 import dev.rensa.protocol.quorum.VoteStatement;
 import java.util.List;
+import java.util.function.LongPredicate;
 
-/** Verifies and counts the votes and certificates since the newest final block. Writer thread only. */
+/**
+ * Verifies and counts the votes and certificates since the newest final block. Writer thread only.
+ *
+ * <p>Example: a vote to notarize arrives for slot 8.
+ *
+ * <ol>
+ *   <li>A vote of another epoch, a closed slot or a stranger is not counted, nor is a second one of its kind.
+ *       {@link RecentVotes} only compares such a vote with earlier ones, to find evidence.
+ *   <li>Any other vote is verified, and counted in {@link Slots}. The vote that completes a quorum makes a certificate.
+ *   <li>When a block becomes final in slot 8, {@link #moveTo} begins after it. Votes and certificates of later slots
+ *       are counted again, unless the block has ended their epoch.
+ * </ol>
+ */
 final class Tally {
     private final BlockHash networkHash;
     private final ValidatorEvents events;
+    private final LongPredicate isOpeningSlot;
     private final RecentVotes recent;
     private final Attendance attendance = new Attendance();
 
@@ -32,7 +46,8 @@ final class Tally {
         FORGED
     }
 
-    Tally(BlockHash networkHash, EpochState epoch, ValidatorEvents events) {
+    Tally(BlockHash networkHash, EpochState epoch, LongPredicate isOpeningSlot, ValidatorEvents events) {
+        this.isOpeningSlot = isOpeningSlot;
         this.networkHash = networkHash;
         this.events = events;
         this.recent = new RecentVotes(networkHash, events);
@@ -143,7 +158,7 @@ final class Tally {
 
     private void reportSkipped(long from) {
         for (long slot = from; slot < slots.current(); slot++) {
-            if (slots.at(slot).isSkipped()) {
+            if (slots.at(slot).isSkipped() && !isOpeningSlot.test(slot)) {
                 events.slotMissed(slot, epoch.validators().leader(slot));
             }
         }

@@ -25,6 +25,21 @@ import java.util.function.Function;
  * Decides when this validator proposes a block and which votes it casts (docs/reference/protocol.md §11). {@link #step}
  * performs all actions that the current state permits. Call it after every change and at each tick. Writer thread
  * only.
+ *
+ * <p>Example: four validators are in slot 8, and a payment waits.
+ *
+ * <ol>
+ *   <li>The leader drafts block A, and votes to <i>notarize</i> it. That vote is its proposal.
+ *   <li>The others fetch A, validate it, and vote to notarize it if {@link Slots#permits} allows that.
+ *   <li>Three such votes are a certificate, and slot 9 begins. Each validator votes to <i>finalize</i> A in slot 8.
+ *   <li>Three of those votes make A final, and {@link #finish} passes it to the chain.
+ * </ol>
+ *
+ * <p>If the leader's timeout expires first, a validator votes to <i>skip</i> slot 8. It then never votes to finalize
+ * there. If A was notarized and did not become final, the leader of slot 9 proposes A again.
+ *
+ * <p>{@link VotingPermit} says in which slots this validator may vote at all. {@link OwnVotes} checks and stores each
+ * vote before it leaves.
  */
 final class Validator {
 
@@ -45,6 +60,9 @@ final class Validator {
     /** Whether a validator has reported a later slot since this one last asked for certificates. */
     private boolean isBehind;
 
+    /** The height of the newest final header at the start. Its block may still be missing. */
+    private long startHeight;
+
     Validator(
             BlockHash networkHash,
             Genesis genesis,
@@ -61,13 +79,19 @@ final class Validator {
         this.node = node;
         this.events = events;
         this.timer = new SlotTimer(genesis, node::nowMillis);
-        this.tally = new Tally(networkHash, epoch, events);
+        this.tally = new Tally(networkHash, epoch, this::isOpeningSlot, events);
         this.permit = new VotingPermit(self, own, events);
     }
 
-    /** Restores what this validator knew when it last voted. Call it once. */
-    void start() {
+    /**
+     * Restores what this validator knew when it last voted. Call it once.
+     *
+     * @param headerHeight the height of the newest final header
+     */
+    void start(long headerHeight) {
+        startHeight = headerHeight;
         own.keepOnlyAfter(tally.epoch());
+        permit.follow(tally.epoch(), node);
         tally.attendance().reached(node.height(), node.nowMillis());
         tally.restore(own.certificates(), own.all());
         own.blocks().forEach(block -> proposed(block, self));
@@ -104,7 +128,7 @@ final class Validator {
 
     /** Whether it must hear from more validators, or let them decide more slots, before it may vote. */
     boolean isWaitingForOthers() {
-        return !permit.isGranted() || slots().current() < own.fromSlot();
+        return !permit.permitsSkipIn(slots().current());
     }
 
     /** Whether another validator claims to be past a restore that this node was not told of. */
@@ -150,6 +174,7 @@ final class Validator {
         tally.moveTo(reached);
         tally.attendance().reached(node.height(), node.nowMillis());
         own.keepOnlyAfter(reached);
+        permit.follow(reached, node);
         if (reached.epoch() != before.epoch()) {
             permit.epochChanged();
         }
@@ -204,7 +229,7 @@ final class Validator {
                 return false;
             }
             permit.heardOwnVote(slot);
-        } else if (permit.isGranted() && isNew && slot >= own.fromSlot() && !isAlwaysSkipped(slot) && !isHalted) {
+        } else if (isNew && !isOnlySkipped(slot) && !isHalted) {
             isHalted = true;
             events.keyUsedElsewhere(vote);
         }
@@ -236,7 +261,7 @@ final class Validator {
      */
     void resume() {
         if (isWaitingForOthers()) {
-            permit.resume(slots());
+            permit.resume(tally.epoch(), slots());
         }
     }
 
@@ -269,13 +294,13 @@ final class Validator {
     private boolean vote() {
         List<Vote> cast = new ArrayList<>();
         slots().notarized().forEach((slot, block) -> {
-            if (!isAlwaysSkipped(slot) && slot >= own.fromSlot() && mayEnd(slot) && candidates.contains(block)) {
+            if (!isOnlySkipped(slot) && mayEnd(slot) && candidates.contains(block)) {
                 cast.add(sign(slot, VoteKind.FINALIZE, block));
             }
         });
         long slot = slots().current();
         boolean isLeader = validators().leader(slot).equals(self);
-        Optional<BlockHash> proposal = own.has(slot, VoteKind.NOTARIZE) || isAlwaysSkipped(slot)
+        Optional<BlockHash> proposal = own.has(slot, VoteKind.NOTARIZE) || isOnlySkipped(slot)
                 ? Optional.empty()
                 : isLeader ? ownProposal() : leadersProposal();
         proposal.ifPresent(hash -> cast.add(sign(slot, VoteKind.NOTARIZE, hash)));
@@ -298,12 +323,17 @@ final class Validator {
         return true;
     }
 
+    /** Whether this validator casts no vote for a block in a slot. */
+    private boolean isOnlySkipped(long slot) {
+        return isOpeningSlot(slot) || !permit.permitsVotesIn(slot);
+    }
+
     /**
-     * The first slot after a change of the validators has only <i>skip</i> votes. A validator can vote there before any
-     * other knows of the change, so after a lost volume no answer tells it of that vote. It can only repeat it.
+     * A validator can vote in an opening slot before any other has voted, so after a lost volume no answer tells it of
+     * that vote. It can only repeat the vote. The slot therefore has only <i>skip</i> votes.
      */
-    private boolean isAlwaysSkipped(long slot) {
-        return slot == slots().finalSlot() + 1 && node.isAtEndOfEpoch();
+    private boolean isOpeningSlot(long slot) {
+        return slot == slots().finalSlot() + 1 && node.isBeforeOpeningSlot();
     }
 
     /** A validator votes either to skip a slot or to finalize in it, and only once. */
@@ -383,7 +413,7 @@ final class Validator {
         PublicKey leader = validators().leader(slot);
         boolean isAbsent =
                 !leader.equals(self) && tally.attendance().isAbsent(leader, slot, validators(), node.nowMillis());
-        return isAlwaysSkipped(slot)
+        return isOnlySkipped(slot)
                 || timer.hasExpired(slots(), isAbsent)
                 || slots().at(slot).count(VoteKind.SKIP) > validators().tolerated();
     }
@@ -398,16 +428,32 @@ final class Validator {
             if (isActive()) {
                 // A validator in an earlier slot gets certificates in the answer to its position.
                 node.repeat(slots().recentVotes());
+                reasonToWait().ifPresent(vote -> node.broadcast(new QuorumMessage.Votes(List.of(vote))));
             }
         }
     }
 
     /**
+     * A vote to skip that may have started this validator's timeout. Its author may have hidden it from the leader, who
+     * would then stay idle until the timeout expires. Once this validator has voted to skip, its own vote serves.
+     */
+    private Optional<Vote> reasonToWait() {
+        long slot = slots().current();
+        return own.has(slot, VoteKind.SKIP)
+                ? Optional.empty()
+                : slots().at(slot).anyVote(VoteKind.SKIP);
+    }
+
+    /**
      * A validator without a history relies on answers, so an answer is never below a slot in which this validator has
-     * voted. The current slot is lower if the store has votes without their certificates.
+     * voted. The current slot is lower if the store has votes without their certificates. The height is never below
+     * the block after which the slot counts, because the slots of a new epoch can be lower than those of the last.
      */
     QuorumMessage.Position position(boolean isAnswer) {
-        long slot = isAnswer ? Math.max(slots().current(), own.newestSlot()) : slots().current();
-        return new QuorumMessage.Position(node.height(), slot, isAnswer);
+        long slot = slots().current();
+        return isAnswer
+                ? new QuorumMessage.Position(
+                        Math.max(node.height(), startHeight), Math.max(slot, own.newestSlot()), true)
+                : new QuorumMessage.Position(node.height(), slot, false);
     }
 }

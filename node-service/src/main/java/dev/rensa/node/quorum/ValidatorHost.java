@@ -23,14 +23,20 @@ interface ValidatorHost {
     /** Whether the head is below the trusted block. The validators of its epoch may then be former ones. */
     boolean isBeforeTrustedBlock();
 
-    /** Whether the head is the block that made this node a validator, or the last one of a restored backup. */
+    /** Whether the head is block 0, the block that made this node a validator, or the last one of a recent restore. */
     boolean isNewValidator();
 
     /** Whether the time of the head shows that it got its votes after this process started. */
     boolean isHeadFresh();
 
-    /** Whether the head is a block that changed the validators. */
-    boolean isAtEndOfEpoch();
+    /**
+     * Whether the next slot is an opening slot: the head is block 0, a block that changed the validators, or the last
+     * one of a restored backup. No certificate precedes that slot.
+     */
+    boolean isBeforeOpeningSlot();
+
+    /** The newest final header that the validators of an epoch have decided, if it is stored. */
+    Optional<BlockHeader> newestHeaderOf(long epoch);
 
     /** Whether transactions wait for a block, or this node wants to change the validators, the rules or the time. */
     boolean hasWork();

@@ -1,7 +1,9 @@
 package dev.rensa.node.quorum;
 
+import dev.rensa.node.quorum.VoteHistory.Bounded;
 import dev.rensa.node.quorum.finality.EpochState;
 import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.protocol.quorum.Proposal;
 import dev.rensa.protocol.quorum.TrustedBlock;
 import dev.rensa.protocol.quorum.Validators;
 import dev.rensa.protocol.quorum.Vote;
@@ -11,9 +13,24 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Decides from which slot this node may vote after a start (docs/reference/protocol.md §11, "Returning without votes").
- * A node whose storage lacks votes that it has cast could contradict them. It asks the validators for their positions
- * and waits until every slot in which it may have voted has ended. Writer thread only.
+ * Decides when this node may vote after a start (docs/reference/protocol.md §11, "Returning without votes"). A node
+ * whose store lacks votes that its key has cast could contradict them. One rule covers a lost volume, a new validator,
+ * block 0 and a restore, because an empty store cannot tell them apart. Writer thread only.
+ *
+ * <p>Example: a validator loses its volume while the others are in slot 40 of epoch 3.
+ *
+ * <ol>
+ *   <li>It asks the validators for their positions, and catches up with {@link #neededAnswers enough} of them. No
+ *       certificate beyond slot 40 existed at the loss, so no lost vote is beyond slot 41.
+ *   <li>{@link #look} stores that bound for epoch 3. The validator votes from slot 42.
+ *   <li>{@link #follow} waits for a final block of epoch 3 from slot 41 or later. The epoch had then not ended at the
+ *       loss, so no later epoch has a lost vote. The history is complete.
+ *   <li>If epoch 3 ends with an earlier block, the lost votes may lie in a later epoch. The node begins again at 1.
+ * </ol>
+ *
+ * <p>The others may have no quorum without a new validator. It may therefore vote to skip while it waits, if it has
+ * caught up in an {@linkplain ValidatorHost#isBeforeOpeningSlot opening slot}. Only a vote to finalize contradicts such
+ * a vote. Nobody casts one in an opening slot, and nothing was notarized in the next slot at the loss.
  */
 final class VotingPermit {
 
@@ -82,7 +99,7 @@ final class VotingPermit {
 
     /** Whether it needs the positions of the validators. A follower with a history does not. */
     boolean isAsking(Validators validators) {
-        return !isGranted && (validators.contains(self) || !own.isComplete());
+        return !isGranted && (validators.contains(self) || !own.isKnown());
     }
 
     void answered(PublicKey validator, QuorumMessage.Position position) {
@@ -105,55 +122,82 @@ final class VotingPermit {
         hasLostVotes |= slot > own.highestSlot();
     }
 
-    /** Answers tell nothing about the votes in another epoch. A validator that still waits must ask again. */
-    void epochChanged() {
-        answers.clear();
-        isGranted &= own.isComplete();
+    /** Whether this validator may vote to notarize and to finalize in a slot. */
+    boolean permitsVotesIn(long slot) {
+        return isGranted && own.history().coversVotesIn(slot);
     }
 
-    /** The operator confirms that this node cannot contradict itself. */
-    void resume(Slots slots) {
-        if (hasAllVotes()) {
-            isGranted = true;
-        } else {
-            grant(slots.current(), slots.votesOf(self));
+    boolean permitsSkipIn(long slot) {
+        return isGranted && own.history().coversSkipIn(slot);
+    }
+
+    /** Whether lost votes keep this validator from voting in a slot. Otherwise it needs at most some answers. */
+    boolean lacksVotesFor(long slot) {
+        return hasLostVotes || !own.history().coversSkipIn(slot);
+    }
+
+    /** Whether the store has all votes since the last permit, as far as this node knows. */
+    boolean hasAllVotes() {
+        return own.isKnown() && !hasLostVotes;
+    }
+
+    /** Answers tell nothing about the votes in another epoch. */
+    void epochChanged() {
+        answers.clear();
+    }
+
+    /** Completes or drops the bound on the lost votes. Call it at the start, and after each move of the head. */
+    void follow(EpochState reached, ValidatorHost node) {
+        if (own.history() instanceof Bounded bound) {
+            if (hasOutlasted(bound, reached, node)) {
+                own.conclude(new VoteHistory.Complete());
+            } else if (reached.epoch() != bound.epoch()) {
+                own.conclude(new VoteHistory.Unknown());
+                isGranted = false;
+            }
         }
     }
 
-    boolean hasAllVotes() {
-        return own.isComplete() && !hasLostVotes;
+    /**
+     * Whether the bound's epoch has a final block that had no certificate at the loss. The validators of an old epoch
+     * may have left long ago, so their answers admit a node only to their own epoch and to the next.
+     */
+    private boolean hasOutlasted(Bounded bound, EpochState reached, ValidatorHost node) {
+        return reached.validators().contains(self)
+                && reached.epoch() <= bound.epoch() + 1
+                && node.newestHeaderOf(bound.epoch())
+                        .filter(header -> Proposal.of(header).slot() >= bound.fromSlot() - 1)
+                        .isPresent();
     }
 
-    private void grant(long slot, List<Vote> recovered) {
-        own.permitFrom(slot, recovered);
+    /** The operator confirms that this node cannot contradict itself. */
+    void resume(EpochState epoch, Slots slots) {
+        if (lacksVotesFor(slots.current())) {
+            grant(new Bounded(epoch.epoch(), slots.current(), false), slots.votesOf(self));
+        }
         isGranted = true;
     }
 
-    private void grantAsNew(EpochState epoch) {
-        own.permitAsNew(epoch);
+    private void grant(Bounded bound, List<Vote> recovered) {
+        own.bound(bound, recovered);
+        hasLostVotes = false;
         isGranted = true;
     }
 
     /** Grants the permit if the answers allow it. */
     void look(EpochState epoch, Slots slots, ValidatorHost node) {
         Validators validators = epoch.validators();
+        boolean isValidator = validators.contains(self);
         if (hasAllVotes()) {
             // The answers are a chance to notice a restored copy.
             isGranted = hasQuorum(validators) || hasHeardByDetour(node, slots.current());
-        } else if (isNetworkNew && validators.contains(self) && mayBegin(validators, slots, node.nowMillis())) {
-            grantAsNew(epoch);
-        } else if (!(hasNetworkRun && node.height() == 0) && hasCaughtUp(validators, node, slots.current())) {
-            if (!validators.contains(self)) {
-                // An undecided block may have ended the epoch already, and made this node a validator.
-                if (slots.undecided().isEmpty()) {
-                    grantAsNew(epoch);
-                }
-            } else if (node.isNewValidator() && knowsNoVote() && slots.current() == slots.finalSlot() + 1) {
-                // The epoch has just begun, and the others may have no quorum without this validator.
-                grantAsNew(epoch);
-            } else {
-                grant(slots.current() + WAIT_SLOTS, List.of());
-                events.historyMissing(self, own.fromSlot());
+        } else if ((isNetworkNew && isValidator && mayBegin(validators, slots, node.nowMillis()))
+                || (!(hasNetworkRun && node.height() == 0) && hasCaughtUp(validators, node, slots.current()))) {
+            boolean isNew = node.isNewValidator() && slots.current() == slots.finalSlot() + 1;
+            Bounded bound = new Bounded(epoch.epoch(), slots.current() + WAIT_SLOTS, isNew);
+            grant(bound, List.of());
+            if (isValidator && !isNew) {
+                events.historyMissing(self, bound.fromSlot());
             }
         }
     }

@@ -51,7 +51,8 @@ public final class ConsensusFuzz {
 
     private static QuorumMessage decode(byte[] bytes) {
         QuorumMessage message = QuorumMessage.of(new Message.Consensus(ByteBuffer.wrap(bytes)));
-        Tally tally = new Tally(BlockHash.ZERO, EpochState.begin(BlockHash.ZERO, VALIDATORS), ValidatorEvents.NONE);
+        Tally tally = new Tally(
+                BlockHash.ZERO, EpochState.begin(BlockHash.ZERO, VALIDATORS), _ -> false, ValidatorEvents.NONE);
         switch (message) {
             case QuorumMessage.Votes(var votes) -> votes.forEach(tally::received);
             case QuorumMessage.Certificates(var certificates) -> certificates.forEach(tally::received);

@@ -3,20 +3,17 @@ package dev.rensa.node.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rensa.node.mempool.FairShareTest;
-import dev.rensa.node.quorum.ReturnModelTest;
+import dev.rensa.node.quorum.Mutant;
+import dev.rensa.node.quorum.MutantLoader;
+import dev.rensa.node.quorum.OwnVotesTest;
+import dev.rensa.node.quorum.VotingSearchTest;
 import dev.rensa.node.quorum.finality.BaseProofTest;
 import java.io.IOException;
 import java.lang.reflect.Method;
-import java.net.URL;
-import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import javax.tools.ToolProvider;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
@@ -43,7 +40,6 @@ class ConsensusMutantsTest {
             VotingRulesTest.class,
             HostilePeerTest.class,
             VotingPermitTest.class,
-            ReturnModelTest.class,
             AttendanceTest.class,
             FormerAnswersTest.class,
             TrustedBlockTest.class,
@@ -55,35 +51,13 @@ class ConsensusMutantsTest {
             UnknownRulesTest.class,
             ValidatorOperationTest.class,
             DistantValidatorsTest.class,
-            SlowLineTest.class);
+            SlowLineTest.class,
+            ForkStoriesTest.class,
+            OwnVotesTest.class,
+            VotingSearchTest.class);
 
     /** Seeds of {@link BusyNetwork} in which its checks must find a mutant. */
     private static final int BUSY_SEEDS = 400;
-
-    /** The message is that of a check of {@link BusyNetwork}; empty if one of {@link #TESTS} must fail. */
-    private record Mutant(String type, String code, String replacement, String message) {
-
-        static Mutant of(String line) {
-            List<String> parts = List.of((line + " ").split(" \\| ", -1));
-            return new Mutant(
-                    parts.get(0),
-                    parts.get(1),
-                    parts.get(2),
-                    parts.size() > 3 ? parts.get(3).strip() : "");
-        }
-
-        Path file() {
-            return Path.of("src/main/java", (HOME + type).replace('.', '/') + ".java");
-        }
-
-        Matcher find() throws IOException {
-            String spaced = code.replace(" ", "")
-                    .chars()
-                    .mapToObj(character -> Pattern.quote(Character.toString(character)))
-                    .collect(Collectors.joining("\\s*"));
-            return Pattern.compile(spaced).matcher(Files.readString(file()));
-        }
-    }
 
     private static List<String> lines() throws IOException {
         String wanted = System.getProperty("mutants", "all");
@@ -96,7 +70,7 @@ class ConsensusMutantsTest {
     @Test
     void shouldNameCodeThatExistsOnce() throws IOException {
         for (String line : lines()) {
-            assertThat(Mutant.of(line).find().results().count()).as(line).isEqualTo(1);
+            assertThat(Mutant.of(line).places()).as(line).isEqualTo(1);
         }
     }
 
@@ -110,81 +84,45 @@ class ConsensusMutantsTest {
                 .map(line -> DynamicTest.dynamicTest(line, () -> {
                     Path mutated = Files.createTempDirectory(directory, "mutant");
                     Mutant mutant = Mutant.of(line);
-                    compile(mutant, mutated);
-                    assertThat(mutant.message().isEmpty() ? failsWith(mutated) : failsASeed(mutated, mutant.message()))
+                    mutant.compile(mutated);
+                    ClassLoader loader = new MutantLoader(mutated, name -> name.startsWith(HOME));
+                    assertThat(mutant.message().isEmpty() ? failsWith(loader) : failsASeed(loader, mutant.message()))
                             .as("a test notices %s", line)
                             .isEqualTo(!line.equals(HARMLESS));
                 }));
     }
 
-    private static void compile(Mutant mutant, Path directory) throws IOException {
-        Path source = directory.resolve(mutant.file().getFileName());
-        Files.writeString(source, mutant.find().replaceFirst(Matcher.quoteReplacement(mutant.replacement())));
-        String[] arguments = {"-proc:none", "-d", directory.toString(), source.toString()};
-        assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, arguments))
-                .as("compilation of %s", mutant)
-                .isZero();
-    }
-
-    private static boolean failsASeed(Path mutated, String message) throws IOException, ReflectiveOperationException {
-        try (NodeLoader loader = new NodeLoader(mutated)) {
-            Method failureOf = loader.loadClass(BusySeeds.class.getName()).getMethod("failureOf", long.class);
-            for (long seed = 0; seed < BUSY_SEEDS; seed++) {
-                if (failureOf.invoke(null, seed).toString().contains(message)) {
-                    return true;
-                }
+    /** The message is that of a check of {@link BusyNetwork}. */
+    private static boolean failsASeed(ClassLoader loader, String message) throws ReflectiveOperationException {
+        Method failureOf = loader.loadClass(BusySeeds.class.getName()).getMethod("failureOf", long.class);
+        for (long seed = 0; seed < BUSY_SEEDS; seed++) {
+            if (failureOf.invoke(null, seed).toString().contains(message)) {
+                return true;
             }
         }
         return false;
     }
 
-    private static boolean failsWith(Path mutated) throws IOException, ClassNotFoundException {
+    private static boolean failsWith(ClassLoader loader) throws ClassNotFoundException {
         LauncherConfig plain = LauncherConfig.builder()
                 .enableLauncherSessionListenerAutoRegistration(false)
                 .enableLauncherDiscoveryListenerAutoRegistration(false)
                 .enableTestExecutionListenerAutoRegistration(false)
                 .enablePostDiscoveryFilterAutoRegistration(false)
                 .build();
-        try (NodeLoader loader = new NodeLoader(mutated)) {
-            for (Class<?> test : TESTS) {
-                SummaryGeneratingListener listener = new SummaryGeneratingListener();
-                LauncherFactory.create(plain)
-                        .execute(
-                                LauncherDiscoveryRequestBuilder.request()
-                                        .selectors(DiscoverySelectors.selectClass(loader.loadClass(test.getName())))
-                                        .enableImplicitConfigurationParameters(false)
-                                        .build(),
-                                listener);
-                if (listener.getSummary().getTotalFailureCount() > 0) {
-                    return true;
-                }
+        for (Class<?> test : TESTS) {
+            SummaryGeneratingListener listener = new SummaryGeneratingListener();
+            LauncherFactory.create(plain)
+                    .execute(
+                            LauncherDiscoveryRequestBuilder.request()
+                                    .selectors(DiscoverySelectors.selectClass(loader.loadClass(test.getName())))
+                                    .enableImplicitConfigurationParameters(false)
+                                    .build(),
+                            listener);
+            if (listener.getSummary().getTotalFailureCount() > 0) {
+                return true;
             }
         }
         return false;
-    }
-
-    /** Loads the node and its tests again, with the mutated classes first. Libraries are shared. */
-    private static final class NodeLoader extends URLClassLoader {
-
-        NodeLoader(Path mutated) throws IOException {
-            super(
-                    new URL[] {
-                        mutated.toUri().toURL(),
-                        Path.of("target/classes").toUri().toURL(),
-                        Path.of("target/test-classes").toUri().toURL()
-                    },
-                    ConsensusMutantsTest.class.getClassLoader());
-        }
-
-        @Override
-        protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
-            if (!name.startsWith(HOME)) {
-                return super.loadClass(name, resolve);
-            }
-            synchronized (getClassLoadingLock(name)) {
-                Class<?> loaded = findLoadedClass(name);
-                return loaded == null ? findClass(name) : loaded;
-            }
-        }
     }
 }

@@ -30,6 +30,8 @@ class DistantValidatorsTest {
     void start() {
         network.mesh().latency(DELAY_MILLIS, DELAY_MILLIS).start();
         world.runFor(5_000);
+        // The first block waits for the opening slot.
+        pay(1);
     }
 
     @AfterEach
@@ -108,7 +110,7 @@ class DistantValidatorsTest {
         world.runFor(5_000);
         network.restartRouter(payer);
 
-        world.submit(payer, world.money().payments(0, 1).getFirst());
+        world.submit(payer, world.money().payments(nonce, 1).getFirst());
         world.runFor(12_000);
 
         assertThat(payer.standstill()).map(StandstillView::code).contains("validators-missing");

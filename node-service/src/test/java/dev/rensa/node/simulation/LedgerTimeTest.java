@@ -82,9 +82,9 @@ class LedgerTimeTest {
     void shouldGoOnWithoutAValidatorWhoseClockIsWrong(long aheadMillis, String direction) {
         World world = fourValidators();
         SimulatedNode wrong = world.nodes().getLast();
-        wrong.setClock(aheadMillis);
+        world.transferEvery(500).awaitFinalBlocks(1);
 
-        world.transferEvery(500);
+        wrong.setClock(aheadMillis);
         for (int block = 0; block < 8; block++) {
             world.awaitFinalBlocks(1);
             assertThat(world.nodes().getFirst().chain().head().header().timestampMillis())
@@ -152,6 +152,7 @@ class LedgerTimeTest {
         scene.world.inProduction(Optional.empty());
         scene.restartAfterPowerFailure();
         scene.answerAll();
+        scene.skipToOthersTurns();
         if (blocks > 0) {
             scene.announce(scene.block());
         }

@@ -44,7 +44,7 @@ final class LoneValidator {
         this(RulesVersion.COIN);
     }
 
-    /** Begins in a slot from which three other validators lead in a row. */
+    /** Begins after the opening slot, in a slot from which three other validators lead in a row. */
     LoneValidator(int rules) {
         world = World.ofValidators(1, 4, rules);
         node = world.addNode(Mischief.NONE);
@@ -54,12 +54,17 @@ final class LoneValidator {
         peer = others.getFirst();
         node.setClock(0);
         answerAll();
-        while (!node.epoch()
+        skipToOthersTurns();
+    }
+
+    /** The others skip slots, until the three of them lead the next ones. */
+    void skipToOthersTurns() {
+        do {
+            decide(node.slot(), VoteKind.SKIP, BlockHash.ZERO);
+        } while (!node.epoch()
                 .validators()
                 .leader(node.slot() + 3)
-                .equals(node.key().key())) {
-            decide(node.slot(), VoteKind.SKIP, BlockHash.ZERO);
-        }
+                .equals(node.key().key()));
     }
 
     /** The others report the node's own position. */
@@ -125,11 +130,16 @@ final class LoneValidator {
         for (int ballots = 0, slot = (int) node.slot(); ballots < 3; slot++) {
             if (!node.epoch().validators().leader(slot).equals(node.key().key())) {
                 ballots++;
-                Block block = peer.block(node, new Proposal(slot, ballots == 3), 0, List.of());
-                announce(block.withHeader(block.header().withStateRoot(Hash.of(key.toBytes()))));
+                announce(ballot(slot, key, ballots == 3));
             }
         }
         assertThat(node.epoch().epoch()).isEqualTo(1);
+    }
+
+    /** A block on the node's head whose leader wants to add or remove a key. */
+    Block ballot(long slot, PublicKey key, boolean endsEpoch) {
+        Block block = peer.block(node, new Proposal(slot, endsEpoch), 0, List.of());
+        return block.withHeader(block.header().withStateRoot(Hash.of(key.toBytes())));
     }
 
     /** Makes its store like one of an earlier version, which stored votes without certificates. */

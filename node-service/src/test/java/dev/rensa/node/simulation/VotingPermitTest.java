@@ -16,7 +16,6 @@ import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PrivateKey;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.quorum.Vote;
-import dev.rensa.protocol.quorum.VoteStatement;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -180,22 +179,68 @@ class VotingPermitTest {
         assertThat(scene.hasVoted(first, FINALIZE, block.hash())).isFalse();
     }
 
-    @Test
-    void shouldAskAgainIfTheEpochEndsWhileItWaits() {
+    /** A block from the slot of the answers may have been final at the loss, and one from the next slot cannot. */
+    @ParameterizedTest
+    @CsvSource({"0,false,false", "0,true,false", "1,false,true", "1,true,true"})
+    void shouldAskAgainIfTheEpochMayHaveEndedBeforeTheLoss(int blocksAfterAnswers, boolean restarts, boolean votes) {
+        scene.announce(scene.ballot(slot, NEWCOMER.publicKey(), false));
+        Block first = node.chain().block(node.chain().head().hash()).orElseThrow();
         loseVolume();
-        skip();
+        scene.announce(first);
+        Block second = scene.ballot(slot + 1, NEWCOMER.publicKey(), false);
+        if (blocksAfterAnswers == 0) {
+            scene.announce(second);
+        }
         scene.answerAll();
+        scene.announce(second);
 
-        scene.changeValidators(NEWCOMER.publicKey());
+        scene.announce(scene.ballot(slot + 2, NEWCOMER.publicKey(), true));
         scene.others.add(new ScriptedValidator(scene.world, NEWCOMER));
-        skip();
-        skip();
-        assertThat(scene.isVoting()).isFalse();
+        if (restarts) {
+            node.kill();
+            node.start();
+            scene.answerAll();
+        }
 
+        assertThat(node.epoch().epoch()).isEqualTo(1);
+        assertThat(scene.isVoting()).isEqualTo(votes);
         scene.answerAll();
         skip();
         skip();
         assertThat(scene.isVoting()).isTrue();
+    }
+
+    @Test
+    void shouldKeepItsPermitAcrossARestart() {
+        loseVolume();
+        skip();
+        scene.answerAll();
+        skip();
+
+        scene.restartAfterPowerFailure();
+        scene.decide(1, SKIP, BlockHash.ZERO);
+        scene.decide(2, SKIP, BlockHash.ZERO);
+        scene.answerAll();
+        assertThat(scene.isVoting()).isFalse();
+        skip();
+
+        assertThat(scene.isVoting()).isTrue();
+    }
+
+    /** The slots of the new epoch begin below the one in which it has voted. */
+    @Test
+    void shouldAnswerWithTheHeightOfAFinalHeaderWhoseBlockItLacks() {
+        scene.announce(scene.ballot(slot, NEWCOMER.publicKey(), false));
+        scene.announce(scene.ballot(slot + 1, NEWCOMER.publicKey(), false));
+        Block end = scene.ballot(slot + 2, NEWCOMER.publicKey(), true);
+        // The write of the header is the last one that succeeds.
+        node.storage().failAfter(0, true);
+        scene.announce(end);
+
+        node.start();
+
+        assertThat(node.height()).isEqualTo(2);
+        assertThat(scene.ask(ConsensusMessages.question(2, slot + 2))).contains(ConsensusMessages.answer(3, slot + 3));
     }
 
     /** It may have lost a vote of that slot, which no other validator could tell it of. */
@@ -260,21 +305,6 @@ class VotingPermitTest {
         assertThat(scene.isVoting()).isFalse();
     }
 
-    /** A follower that has lost its volume may be a validator already, by a block that it does not know to be final. */
-    @Test
-    void shouldNotTrustItsEmptyHistoryWhileABlockIsUndecided() {
-        SimulatedNode follower = scene.world.addNodes(4).nodes().getLast();
-        VoteStatement undecided = scene.statement(1, NOTARIZE, BlockHash.fromHex("77".repeat(32)));
-        for (ScriptedValidator other : scene.others) {
-            other.tell(
-                    follower,
-                    ConsensusMessages.certificates(scene.certificate(undecided)),
-                    ConsensusMessages.answer(0, 2));
-        }
-
-        assertThat(follower.storage().get(Column.META, VOTER_KEY)).isNull();
-    }
-
     @Test
     void shouldNotReportASlotBelowItsOwnVotes() {
         skip();
@@ -295,6 +325,7 @@ class VotingPermitTest {
         scene.restartAfterPowerFailure();
 
         scene.tell(scene.peer, ConsensusMessages.votes(lost));
+        skip();
         scene.answerAll();
 
         assertThat(scene.isVoting()).isFalse();
@@ -306,7 +337,7 @@ class VotingPermitTest {
         PublicKey fourth = scene.others.get(2).key();
         scene.restartAfterPowerFailure();
 
-        scene.tell(scene.peer, ConsensusMessages.unreached(third, fourth), ConsensusMessages.answer(0, slot));
+        scene.tell(scene.peer, ConsensusMessages.unreached(third, fourth), ConsensusMessages.answer(0, 1));
         scene.world.runFor(11_000);
         assertThat(scene.isVoting()).isFalse();
 
@@ -322,7 +353,7 @@ class VotingPermitTest {
     void shouldNotVoteWithOneAnswerBeforeItHasReachedIt() {
         scene.restartAfterPowerFailure();
 
-        scene.tell(scene.peer, ConsensusMessages.answer(0, slot + 1));
+        scene.tell(scene.peer, ConsensusMessages.answer(0, node.slot() + 1));
         scene.world.runFor(11_000);
         assertThat(scene.isVoting()).isFalse();
 

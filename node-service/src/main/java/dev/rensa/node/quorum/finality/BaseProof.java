@@ -21,6 +21,14 @@ import java.util.stream.Stream;
 /**
  * Proves a checkpoint with its validators and ballots, without the headers before it (docs/reference/protocol.md §11,
  * "Beginning at a checkpoint"). Immutable.
+ *
+ * <p>Example: a new node begins at checkpoint 5,000 of a ledger whose validators changed at height 700.
+ *
+ * <ol>
+ *   <li>The header 700 and its certificate prove the change, and so the validators of the checkpoint.
+ *   <li>The header 5,001 seals these validators and the open ballots.
+ *   <li>A certificate of these validators, or the receiver's trusted block, proves the headers from 5,000 on.
+ * </ol>
  */
 public final class BaseProof {
 

@@ -9,6 +9,7 @@ import dev.rensa.protocol.quorum.Validators;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 
 /**
  * All changes of the validators since block 0.
@@ -39,6 +40,11 @@ public record Epochs(Validators first, List<End> ends) {
 
     public boolean isEnd(long height) {
         return ends.stream().anyMatch(end -> end.height() == height);
+    }
+
+    /** The height of an epoch's last block; empty while that epoch goes on. */
+    public OptionalLong endOf(long epoch) {
+        return epoch < ends.size() ? OptionalLong.of(ends.get((int) epoch).height()) : OptionalLong.empty();
     }
 
     /** The ends of epochs below a height. */

@@ -80,8 +80,14 @@ public final class FinalityReader {
                 .toList();
     }
 
-    /** Leaders could propose on the parent after this slot. The first slot of a new epoch is always skipped. */
+    /**
+     * Leaders could propose on the parent after this slot. An opening slot is always skipped, and validators that start
+     * with empty stores also skip the second slot of a network.
+     */
     private long slotBeforeFirstTurn(BlockHeader header) {
+        if (header.height() == 1) {
+            return 2;
+        }
         Optional<Long> proposed = chain.find(header.parent())
                 .map(parent -> Proposal.of(parent.header()).slot());
         Optional<Long> before = consensus.epochs().isEnd(header.height() - 1)

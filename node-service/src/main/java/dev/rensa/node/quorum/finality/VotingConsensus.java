@@ -37,6 +37,16 @@ import org.jspecify.annotations.Nullable;
  * R-Q3: accepts headers that a quorum of validators has finalized, and no others. The chain of such a network therefore
  * has no forks. The certificates must be {@link #offer offered} before the headers. Readers may call {@link #state} and
  * {@link #certificate} from any thread.
+ *
+ * <p>Example: a peer sends the headers 11 to 20, and header 14 adds a validator.
+ *
+ * <ol>
+ *   <li>The peer's certificates for 14 and 20 are offered.
+ *   <li>{@link #admit} follows the ballots from header to header. It verifies the certificate of 14 against the old
+ *       validators, and that of 20 against the new ones. The other headers need none.
+ *   <li>It adds the certificates and the new {@link EpochState} to the chain's batch.
+ *   <li>Once the batch is stored, {@link #admitted} makes that state the present one.
+ * </ol>
  */
 public final class VotingConsensus extends FinalHeaderRules {
 
@@ -175,6 +185,16 @@ public final class VotingConsensus extends FinalHeaderRules {
     /** Whether the ledger was restored up to this block, and this node can assume that it has lost no vote since. */
     public boolean beginsAgainAt(BlockHash block) {
         return isRestoredAt(block) && !isRestoreOver;
+    }
+
+    /** Whether an opening slot follows a block: block 0, the end of an epoch, or the last block of a restore. */
+    public boolean opensAfter(long height, BlockHash block) {
+        return height == 0 || epochs.isEnd(height) || isRestoredAt(block);
+    }
+
+    /** Whether a key begins as a validator after a block, so that an empty store is to be expected. */
+    public boolean isNewValidatorAt(long height, BlockHash block, PublicKey key) {
+        return height == 0 || beginsAgainAt(block) || epochs.ends().contains(new Epochs.End(height, key));
     }
 
     /** Ends all slots of the lost history, if the ledger was restored up to the block of this state. */

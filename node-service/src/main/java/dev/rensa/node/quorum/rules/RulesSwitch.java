@@ -15,7 +15,18 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 
-/** Decides when this validator proposes the next rules, and when it votes for them. Writer thread only. */
+/**
+ * Decides when this validator proposes the next rules, and when it votes for them. Writer thread only.
+ *
+ * <p>Example: four validators run rules 2, and their operators arm them for rules 3.
+ *
+ * <ol>
+ *   <li>Each armed validator signs a signal every 10 s, and the nodes pass the signals on.
+ *   <li>A leader that is armed, and holds a recent signal of all others, proposes a block with rules 3.
+ *   <li>Each validator checks the same for itself before it votes (R-V4).
+ *   <li>If that block does not become final, leaders propose blocks with rules 2 for a while, and then try again.
+ * </ol>
+ */
 public final class RulesSwitch {
 
     /** How often signals are passed on, and the status is updated. */

@@ -1,0 +1,123 @@
+package dev.rensa.node.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rensa.node.simulation.DelayingValidator.Plan;
+import dev.rensa.protocol.crypto.PrivateKey;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Random;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/**
+ * How long one malicious validator of four can delay a payment, in simulated time. The measure is a validator that
+ * stays connected and says nothing, because no protocol can tell that one from a slow leader.
+ */
+@Tag("simulation")
+class LiarDelayTest {
+
+    private static final int MAX_RATIO = 3;
+
+    /** The pauses between payments. */
+    enum Load {
+        /** Long enough for timeouts to grow, and for a heartbeat. */
+        IDLE(8, 90_000),
+        BUSY(150, 400);
+
+        final int payments;
+        final int maxPauseMillis;
+
+        Load(int payments, int maxPauseMillis) {
+            this.payments = payments;
+            this.maxPauseMillis = maxPauseMillis;
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void shouldNotLetVotesToSkipRaiseTheTimeouts(Load load) {
+        long silent = slowestPayment(load, Plan.SILENCE, 1);
+
+        assertThat(silent).isBetween(2_000L, 3_000L);
+        assertThat(slowestPayment(load, Plan.SKIP_BEHIND_THE_LEADER, 1)).isLessThan(silent + 1_000);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void shouldBoundTheDelayWhateverTheLiarTellsEachValidator(Load load) {
+        long silent = slowestPayment(load, Plan.SILENCE, 1);
+        long first = Seeds.first();
+        long worst = 0;
+        for (long seed = first; seed < first + Seeds.count(60, System.getProperties()); seed++) {
+            long slowest = slowestPayment(load, Plan.any(seed), seed);
+            assertThat(slowest).as("replay with -Dseed=%d", seed).isLessThanOrEqualTo(MAX_RATIO * silent);
+            worst = Math.max(worst, slowest);
+        }
+        System.out.printf("%s, seeds from %d: %d ms at worst, %d ms with a silent liar%n", load, first, worst, silent);
+    }
+
+    /** The longest time from a payment's submission until it is final at that node. */
+    static long slowestPayment(Load load, Plan plan, long seed) {
+        World world = World.atDefaultSpacing(seed, 4);
+        world.network().mesh().start();
+        world.addNodes(3).runFor(1_000);
+        DelayingValidator liar = new DelayingValidator(world, SimulatedNode.keyOf(3), plan);
+        Random random = new Random(seed);
+        Payer payer = new Payer(world, world.nodes().get(random.nextInt(3)));
+        for (int payment = 0; payment < load.payments; payment++) {
+            payer.pass(random.nextInt(load.maxPauseMillis));
+            // On an idle network, every other payment waits for the liar's turn.
+            for (int waited = 0; load == Load.IDLE && payment % 2 == 1 && waited < 4 * 60_000; waited += 100) {
+                if (payer.node.epoch().validators().leader(payer.node.slot()).equals(liar.key())) {
+                    break;
+                }
+                payer.pass(100);
+            }
+            payer.pay();
+        }
+        world.await("all payments are final", () -> payer.look().isEmpty());
+        world.audit().check(world.honest());
+        return payer.slowestMillis;
+    }
+
+    /** Pays from one account, and notes how long each payment takes. */
+    private static final class Payer {
+        private final World world;
+        private final SimulatedNode node;
+        private final PrivateKey key;
+        private final Deque<Long> openSinceMillis = new ArrayDeque<>();
+        private long nextFinalNonce;
+        private long slowestMillis;
+
+        Payer(World world, SimulatedNode node) {
+            this.world = world;
+            this.node = node;
+            this.key = Money.account(node.index());
+            this.nextFinalNonce = node.nextNonceOf(key.publicKey());
+        }
+
+        void pay() {
+            long nonce = nextFinalNonce + openSinceMillis.size();
+            openSinceMillis.add(world.schedule().nowMillis());
+            world.submit(
+                    node,
+                    world.money().sign(key, nonce, Money.account(Money.FUNDED).publicKey(), 1, 10, 0));
+        }
+
+        void pass(long millis) {
+            for (long passed = 0; passed < millis; passed += 50) {
+                world.runFor(50);
+                look();
+            }
+        }
+
+        Deque<Long> look() {
+            for (; nextFinalNonce < node.chain().account(key.publicKey()).nextNonce(); nextFinalNonce++) {
+                slowestMillis = Math.max(slowestMillis, world.schedule().nowMillis() - openSinceMillis.remove());
+            }
+            return openSinceMillis;
+        }
+    }
+}
