@@ -12,6 +12,8 @@ CLUSTER_RELEASED_LAST=41891b9b
 CLUSTER_RELEASED_BEFORE_LAST=79968f20
 # The first release with tills. ./rensa test upgrade converts its database while its wallet runs.
 CLUSTER_RELEASED_SALES=12932791
+# The last release whose validators vote for blocks in the first slot of a network. ./rensa test upgrade replaces them too.
+CLUSTER_RELEASED_VOTING=85079294
 CLUSTER_TAG=cluster-test
 
 cluster_test() {
@@ -74,11 +76,13 @@ upgrade_test() {
     upgrade_build "$CLUSTER_RELEASED_PLAIN" node-service
     upgrade_build "$CLUSTER_RELEASED_BEFORE_LAST" node-service
     upgrade_build "$CLUSTER_RELEASED_LAST" node-service
+    upgrade_build "$CLUSTER_RELEASED_VOTING" node-service
     upgrade_build "$CLUSTER_RELEASED_LAST" wallet-service
     upgrade_build "$CLUSTER_RELEASED_SALES" wallet-service
     set -- -Dit.tags=cluster "-Dreleased.last.checkout=$home/released/$CLUSTER_RELEASED_LAST" \
         "-Dreleased.before-last.checkout=$home/released/$CLUSTER_RELEASED_BEFORE_LAST" \
         "-Dreleased.plain.checkout=$home/released/$CLUSTER_RELEASED_PLAIN" \
+        "-Dreleased.voting.checkout=$home/released/$CLUSTER_RELEASED_VOTING" \
         "-Dreleased.sales.checkout=$home/released/$CLUSTER_RELEASED_SALES" "$@"
     test_named MixedReleasesIT "$@"
     test_named MixedReplicasIT "$@"

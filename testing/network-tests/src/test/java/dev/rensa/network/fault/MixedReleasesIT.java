@@ -50,7 +50,8 @@ class MixedReleasesIT {
     @CsvSource({
         "released.plain.checkout, 2, false",
         "released.before-last.checkout, 3, true",
-        "released.last.checkout, 3, true"
+        "released.last.checkout, 3, true",
+        "released.voting.checkout, 3, true"
     })
     void shouldFormOneNetworkAtEveryStepOfAnUpgradeAndARollback(
             String property, int rules, boolean encrypts, @TempDir Path directory) {
