@@ -20,11 +20,15 @@ final class SlotTimer {
 
     /**
      * The leader timeouts. Each expired timeout moves one step up, and each final block one step down. So
-     * the timeout stays long while links are slow.
+     * the timeout stays long while links are slow. A quick block moves several steps down, because a liar can make
+     * timeouts expire more often than blocks become final.
      */
     private static final long[] TIMEOUTS_MILLIS = {
         2_000, 2_500, 3_000, 3_500, 4_000, 4_500, 5_000, 7_000, 10_000, 15_000, 22_000, 33_000, 50_000, 75_000, 100_000
     };
+
+    /** A timeout of this many times the duration of a final block's slot is enough. */
+    private static final int MARGIN = 4;
 
     /** How long a leader waits for the votes that make a notarized block final, before it proposes the block again. */
     private static final long FINALITY_WAIT_MILLIS = 500;
@@ -43,6 +47,11 @@ final class SlotTimer {
     private long slot;
     private long slotSinceMillis;
     private OptionalLong busySinceMillis = OptionalLong.empty();
+
+    /** When the timeout of the current slot began to run, and for how long that of the slot before has run. */
+    private OptionalLong runningSinceMillis = OptionalLong.empty();
+
+    private OptionalLong lastRunMillis = OptionalLong.empty();
     private long lastBlockMillis;
     private long repeatedMillis;
 
@@ -63,7 +72,22 @@ final class SlotTimer {
     void finalized(long proposedMillis) {
         lastBlockMillis = proposedMillis;
         timeout = Math.max(0, timeout - 1);
+        // The block was notarized in the current slot or in the one before.
+        lastRunMillis.ifPresent(
+                before -> lowerTo(MARGIN * Math.max(before, runMillis().orElse(0))));
         slot = 0;
+    }
+
+    private void lowerTo(long enoughMillis) {
+        while (timeout > 0 && TIMEOUTS_MILLIS[timeout - 1] >= enoughMillis) {
+            timeout--;
+        }
+    }
+
+    private OptionalLong runMillis() {
+        return runningSinceMillis.isPresent()
+                ? OptionalLong.of(now.getAsLong() - runningSinceMillis.getAsLong())
+                : OptionalLong.empty();
     }
 
     /** Restarts the timeout if the current slot has changed. */
@@ -71,6 +95,7 @@ final class SlotTimer {
         if (current != slot) {
             timeout = Math.min(TIMEOUTS_MILLIS.length - 1, timeout + (hasTimedOut ? 1 : 0));
             hasTimedOut = false;
+            lastRunMillis = runMillis();
             slot = current;
             slotSinceMillis = now.getAsLong();
             idle();
@@ -80,6 +105,7 @@ final class SlotTimer {
     /** The timeout does not run while there is nothing to decide. */
     void idle() {
         busySinceMillis = OptionalLong.empty();
+        runningSinceMillis = OptionalLong.empty();
     }
 
     /** What remains of the spacing; 0 if a new block may be proposed. */
@@ -100,6 +126,7 @@ final class SlotTimer {
         long since = busySinceMillis.orElseGet(now);
         busySinceMillis = OptionalLong.of(since);
         long begin = slots.undecided().isPresent() ? since : Math.max(since, lastBlockMillis + spacingMillis);
+        runningSinceMillis = OptionalLong.of(begin);
         if (isLeaderAbsent) {
             return now.getAsLong() >= begin;
         }

@@ -30,7 +30,7 @@ import java.util.Optional;
  *
  * <p>The others may have no quorum without a new validator. It may therefore vote to skip while it waits, if it has
  * caught up in an {@linkplain ValidatorHost#isBeforeOpeningSlot opening slot}. Only a vote to finalize contradicts such
- * a vote. Nobody casts one in an opening slot, and nothing was notarized in the next slot at the loss.
+ * a vote. No validator from release 0.8 on casts one in an opening slot, and nothing was notarized in the next slot at the loss.
  */
 final class VotingPermit {
 

@@ -114,7 +114,7 @@ record SearchHistory(
             if (life.hasEnded() || life.key() == empty.key) {
                 after.add(life.ended());
             } else {
-                SearchLife noted = (life.loss() < 0 ? life : returned(life)).map(run -> note(life, run, positions));
+                SearchLife noted = (life.loss() < 0 ? life : recovered(life)).map(run -> note(life, run, positions));
                 after.add(life.key() == roles.liar() && scene.has(Option.LATE_LEAK) ? noted.ended() : noted);
             }
         }
@@ -123,7 +123,16 @@ record SearchHistory(
                 scene, ledger, roles, certificates, plus(losses, new Loss(certificates.size(), positions)), after);
     }
 
-    /** The runs in which a validator has voted for a block. Until then an empty validator counts as faulty. */
+    /** The runs after which another volume may be lost. Around a change, a vote in the old epoch is not enough. */
+    private SearchLife recovered(SearchLife life) {
+        return scene.changesValidators()
+                ? life.with(life.runs().stream()
+                        .filter(run -> run.state().view.history() instanceof VoteHistory.Complete)
+                        .toList())
+                : returned(life);
+    }
+
+    /** The runs in which a validator has voted for a block. */
     SearchLife returned(SearchLife life) {
         Bits forBlocks = statementsThat(each -> each.kind != VoteKind.SKIP);
         return life.with(life.runs().stream()

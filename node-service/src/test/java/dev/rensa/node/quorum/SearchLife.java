@@ -18,7 +18,7 @@ record SearchLife(SearchStates states, int loss, boolean hasEnded, List<Run> run
     /**
      * One sequence of steps.
      *
-     * @param cast its votes. A validator that keeps its volume forgets those that no certificate can need any more
+     * @param cast its votes. A validator that keeps its volume forgets those that can matter no more
      * @param step its last step, after the run {@code before}. Both are null at the start
      * @param isExplored whether all inputs but the newest certificate have been tried after it
      */

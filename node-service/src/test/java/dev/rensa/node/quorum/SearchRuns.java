@@ -8,6 +8,7 @@ import dev.rensa.node.quorum.SearchReplica.View;
 import dev.rensa.node.quorum.SearchScene.Option;
 import dev.rensa.node.quorum.SearchStates.State;
 import dev.rensa.node.quorum.SearchStates.Step;
+import dev.rensa.node.quorum.finality.EpochState;
 import dev.rensa.protocol.quorum.VoteKind;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -31,7 +32,11 @@ final class SearchRuns {
     private final SearchLife life;
     private final Predicate<SearchDebt> hasRoom;
     private final boolean losesVolume;
-    private final Bits forgotten;
+
+    /** The votes that no further certificate can need. */
+    private final Bits unneeded;
+
+    private final Map<State, Bits> forgotten = new HashMap<>();
     private final Map<State, List<Run>> runs = new LinkedHashMap<>();
     private final Map<State, List<Way>> ways = new HashMap<>();
     private final Deque<Run> open = new ArrayDeque<>();
@@ -44,7 +49,7 @@ final class SearchRuns {
         this.life = life;
         this.hasRoom = history.roomFor(life);
         this.losesVolume = history.roles().losers().contains(life.key());
-        this.forgotten = losesVolume
+        this.unneeded = losesVolume
                 ? Bits.NONE
                 : history.statementsThat(vote -> !SearchOrder.mayFormLate(history, vote)
                         && history.certificates().stream()
@@ -72,7 +77,7 @@ final class SearchRuns {
         if (!hasRoom.test(found.debt())) {
             return;
         }
-        Run run = found.explored(forgotten);
+        Run run = found.explored(forgotten.computeIfAbsent(found.state(), this::forgottenIn));
         List<Run> known = runs.computeIfAbsent(run.state(), _ -> new ArrayList<>(2));
         for (Run other : known) {
             if (other.covers(run)) {
@@ -84,6 +89,14 @@ final class SearchRuns {
         if (!life.hasEnded()) {
             open.push(found);
         }
+    }
+
+    /** A run keeps the votes that a later step could contradict, also if the validator itself has dropped them. */
+    private Bits forgottenIn(State state) {
+        EpochState head = state.view.head().state();
+        Bits open = history.statementsThat(
+                vote -> vote.kind != VoteKind.NOTARIZE && vote.epoch == head.epoch() && vote.slot > head.tipSlot());
+        return unneeded.minus(open).minus(state.view.votes());
     }
 
     private void follow(Run run) {

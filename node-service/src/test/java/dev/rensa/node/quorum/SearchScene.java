@@ -30,7 +30,7 @@ public final class SearchScene {
         OF_CHANGED_KEY,
         /** One validator loses its volume twice. */
         TWICE,
-        /** A second validator loses its volume after the first has voted for a block again. */
+        /** A second validator loses its volume after the first has returned. */
         IN_A_ROW
     }
 
@@ -120,7 +120,7 @@ public final class SearchScene {
         return blockSlots.isEmpty() || blockSlots.contains((int) slot);
     }
 
-    private boolean changesValidators() {
+    public boolean changesValidators() {
         return beginning == Beginning.BEFORE_ADDING || beginning == Beginning.BEFORE_REMOVING;
     }
 

@@ -117,7 +117,19 @@ enum SearchScenes {
             scene(4, RUNNING).slots(5).blocksIn(3, 5).losing(Losses.IN_A_ROW),
             // A validator that has returned answers too low.
             "quorum.Validator | Math.max(slot, own.newestSlot())"
-                    + " | own.history() instanceof VoteHistory.Bounded ? 1 : slot");
+                    + " | own.history() instanceof VoteHistory.Bounded ? 1 : slot"),
+
+    TWO_LOSSES_AROUND_A_CHANGE(
+            scene(5, BEFORE_REMOVING)
+                    .slots(2, 3)
+                    .blocksIn(2)
+                    .losing(Losses.IN_A_ROW)
+                    .only(new Roles(2, List.of(0, 1), 3)),
+            scene(5, BEFORE_REMOVING)
+                    .slots(2, 3)
+                    .losing(Losses.IN_A_ROW)
+                    .only(new Roles(2, List.of(0, 1), 3), new Roles(0, List.of(4, 2), 1)),
+            "quorum.VotingPermit | >= bound.fromSlot() - 1 | >= 0");
 
     final SearchScene shortForm;
     final SearchScene deepForm;

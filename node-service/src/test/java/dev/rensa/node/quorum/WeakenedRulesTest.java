@@ -49,6 +49,16 @@ class WeakenedRulesTest {
     }
 
     @Test
+    void shouldNoticeAContradictionInASlotThatEndedLongAgo() throws Exception {
+        Mutant forgetful = Mutant.of("quorum.OwnVotes | votes.add(vote); highestSlot | votes.add(vote);"
+                + " votes.removeIf(old -> old.statement().kind() == VoteKind.SKIP && vote.statement().kind() =="
+                + " VoteKind.FINALIZE && old.statement().slot() + 2 <= vote.statement().slot()); highestSlot");
+
+        assertThat(storyOf(SearchScenes.ONE_LIAR, forgetful, Property.NO_CONTRADICTION))
+                .contains("contradicts itself with its vote to finalize");
+    }
+
+    @Test
     void shouldNoticeAFinalBlockThatANodeWouldRefuse() throws Exception {
         Mutant hasty = Mutant.of("quorum.finality.VotingConsensus | after.finalizedIn(certificate.statement().slot())"
                 + " | after.finalizedIn(2 * certificate.statement().slot() - Proposal.of(header).slot())");

@@ -34,7 +34,7 @@ class ConsensusMutantsTest {
     /** Shows that the tests do not fail for any recompiled class. */
     private static final String HARMLESS = "quorum.Validator | isHalted = true; | isHalted |= true;";
 
-    /** None of them is random, so a mutant is caught in every run or in none. */
+    /** Each mutant has a test here that is not random, so it is caught in every run or in none. */
     private static final List<Class<?>> TESTS = List.of(
             BaseProofTest.class,
             VotingRulesTest.class,
@@ -54,6 +54,7 @@ class ConsensusMutantsTest {
             SlowLineTest.class,
             ForkStoriesTest.class,
             OwnVotesTest.class,
+            LiarDelayTest.class,
             VotingSearchTest.class);
 
     /** Seeds of {@link BusyNetwork} in which its checks must find a mutant. */

@@ -2,12 +2,15 @@ package dev.rensa.node.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rensa.node.peer.message.Message;
 import dev.rensa.node.simulation.DelayingValidator.Plan;
 import dev.rensa.protocol.crypto.PrivateKey;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -58,6 +61,30 @@ class LiarDelayTest {
         System.out.printf("%s, seeds from %d: %d ms at worst, %d ms with a silent liar%n", load, first, worst, silent);
     }
 
+    /** A liar can make timeouts expire in the slots of honest leaders too, if it keeps its own payments from them. */
+    @Test
+    void shouldForgetLongTimeoutsAfterOneQuickBlock() {
+        World world = World.atDefaultSpacing(1, 4);
+        world.network().mesh().start();
+        world.addNodes(3).runFor(1_000);
+        DelayingValidator liar = new DelayingValidator(world, SimulatedNode.keyOf(3), Plan.SILENCE);
+        Payer payer = new Payer(world, world.nodes().getFirst());
+        world.network().use((message, _, _) -> message instanceof Message.CompactBlock ? List.of() : List.of(message));
+        payer.pay();
+        payer.pass(60_000);
+        world.network().use(Wire.HONEST);
+        do {
+            payer.pay();
+            payer.awaitAll();
+        } while (!payer.isLedBy(liar));
+        payer.slowestMillis = 0;
+
+        payer.pay();
+        payer.awaitAll();
+
+        assertThat(payer.slowestMillis).isBetween(2_000L, 3_000L);
+    }
+
     /** The longest time from a payment's submission until it is final at that node. */
     static long slowestPayment(Load load, Plan plan, long seed) {
         World world = World.atDefaultSpacing(seed, 4);
@@ -70,14 +97,14 @@ class LiarDelayTest {
             payer.pass(random.nextInt(load.maxPauseMillis));
             // On an idle network, every other payment waits for the liar's turn.
             for (int waited = 0; load == Load.IDLE && payment % 2 == 1 && waited < 4 * 60_000; waited += 100) {
-                if (payer.node.epoch().validators().leader(payer.node.slot()).equals(liar.key())) {
+                if (payer.isLedBy(liar)) {
                     break;
                 }
                 payer.pass(100);
             }
             payer.pay();
         }
-        world.await("all payments are final", () -> payer.look().isEmpty());
+        payer.awaitAll();
         world.audit().check(world.honest());
         return payer.slowestMillis;
     }
@@ -113,7 +140,15 @@ class LiarDelayTest {
             }
         }
 
-        Deque<Long> look() {
+        void awaitAll() {
+            world.await("all payments are final", () -> look().isEmpty());
+        }
+
+        boolean isLedBy(DelayingValidator liar) {
+            return node.epoch().validators().leader(node.slot()).equals(liar.key());
+        }
+
+        private Deque<Long> look() {
             for (; nextFinalNonce < node.chain().account(key.publicKey()).nextNonce(); nextFinalNonce++) {
                 slowestMillis = Math.max(slowestMillis, world.schedule().nowMillis() - openSinceMillis.remove());
             }
