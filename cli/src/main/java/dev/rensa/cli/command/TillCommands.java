@@ -55,8 +55,9 @@ public final class TillCommands {
                     BigDecimal earned,
             @Mixin OrderOptions order,
             @Mixin WalletSession session) {
+        session.openRequests().identify("sale " + order.number);
         TillOrder sale = order.shop.till(session).sale(order.number, card).spend(quantity(amount, symbol));
-        sell(earned == null ? sale : sale.earn(quantity(earned, symbol)), order, session.terminal());
+        sell(earned == null ? sale : sale.earn(quantity(earned, symbol)), order, session);
     }
 
     @Command(
@@ -69,8 +70,9 @@ public final class TillCommands {
             @Option(names = "--card", required = true, paramLabel = "CODE", description = CARD) String card,
             @Mixin OrderOptions order,
             @Mixin WalletSession session) {
+        session.openRequests().identify("sale " + order.number);
         TillOrder sale = order.shop.till(session).sale(order.number, card).earn(quantity(amount, symbol));
-        sell(sale, order, session.terminal());
+        sell(sale, order, session);
     }
 
     @Command(
@@ -96,11 +98,12 @@ public final class TillCommands {
                     String key,
             @Mixin OrderOptions order,
             @Mixin WalletSession session) {
+        session.openRequests().identify("refund " + order.number + " " + key);
         TillRefundOrder whole = order.shop.till(session).refund(order.number);
         if (amount != null && symbol != null && key != null) {
-            undo(whole.part(quantity(amount, symbol), key), order, session.terminal());
+            undo(whole.part(quantity(amount, symbol), key), order, session);
         } else if (amount == null && key == null) {
-            undo(whole, order, session.terminal());
+            undo(whole, order, session);
         } else {
             throw CommandFailure.usage("A part of a sale needs an amount, its asset and --idempotency-key."
                     + " A whole sale needs none of them.");
@@ -186,8 +189,9 @@ public final class TillCommands {
         }
     }
 
-    private static void sell(TillOrder request, OrderOptions order, Terminal terminal) {
-        ShopSale sale = order.send(request::sendAndWait, " A new attempt needs a new --order.", terminal);
+    private static void sell(TillOrder request, OrderOptions order, WalletSession session) {
+        Terminal terminal = session.terminal();
+        ShopSale sale = order.send(request::sendAndWait, " A new attempt needs a new --order.", session);
         if (sale.isOfEarlierDay()) {
             throw new CommandFailure(
                             ExitStatus.REFUSED,
@@ -222,9 +226,10 @@ public final class TillCommands {
                         ExitStatus.PARTIAL, code, what + " could not be given (" + code + "). Do not charge it again.");
     }
 
-    private static void undo(TillRefundOrder request, OrderOptions order, Terminal terminal) {
+    private static void undo(TillRefundOrder request, OrderOptions order, WalletSession session) {
+        Terminal terminal = session.terminal();
         ShopRefund refund =
-                order.send(request::sendAndWait, " Repeat it, for a part with a new --idempotency-key.", terminal);
+                order.send(request::sendAndWait, " Repeat it, for a part with a new --idempotency-key.", session);
         List<String> parts = new ArrayList<>();
         describe(parts, "returns", refund.refunded());
         describe(parts, "takes back", refund.takenBack());
@@ -299,9 +304,9 @@ public final class TillCommands {
         @Mixin
         ShopOption shop = new ShopOption();
 
-        <T> T send(Function<Duration, T> sendAndWait, String afterFailure, Terminal terminal) {
-            try (var _ = terminal.progress("Waiting for finality")) {
-                return sendAndWait.apply(Duration.ofSeconds(timeoutSeconds));
+        <T> T send(Function<Duration, T> sendAndWait, String afterFailure, WalletSession session) {
+            try (var _ = session.terminal().progress("Waiting for finality")) {
+                return session.openRequests().send(() -> sendAndWait.apply(Duration.ofSeconds(timeoutSeconds)));
             } catch (UnknownOutcomeException _) {
                 throw new CommandFailure(
                         ExitStatus.OPEN,

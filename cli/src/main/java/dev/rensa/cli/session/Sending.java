@@ -28,13 +28,7 @@ public final class Sending {
 
     private static final int FAUCET_ATTEMPTS = 5;
 
-    @Option(
-            names = "--idempotency-key",
-            paramLabel = "KEY",
-            description = "with the same key, a repeated command is carried out only once (default: a random one;"
-                    + " move-in and wallet create have fixed ones)")
-    @Nullable
-    String key;
+    private @Nullable String key;
 
     @Option(names = "--no-wait", description = "end when the wallet has accepted it, before it is final")
     boolean noWait;
@@ -47,6 +41,18 @@ public final class Sending {
 
     public Sending(WalletSession session) {
         this.session = session;
+    }
+
+    @Option(
+            names = "--idempotency-key",
+            paramLabel = "KEY",
+            description = "with the same key, a repeated command is carried out only once (default: a random one;"
+                    + " move-in and wallet create have fixed ones)")
+    void useKey(@Nullable String given) {
+        key = given;
+        if (given != null) {
+            session.openRequests().identifyByKey(given);
+        }
     }
 
     public WalletSession session() {
@@ -65,6 +71,7 @@ public final class Sending {
     public String key() {
         if (key == null) {
             key = UUID.randomUUID().toString();
+            session.openRequests().identifyByKey(key);
         }
         if (!key.matches("[!-~]+")) {
             throw CommandFailure.usage("--idempotency-key takes ASCII characters without spaces, such as order-4711.");
@@ -96,7 +103,7 @@ public final class Sending {
 
     /** Uses this key unless the user has given one. */
     public void defaultKey(String fallback) {
-        key = key == null ? fallback : key;
+        useKey(key == null ? fallback : key);
     }
 
     /** Sends an order and shows its outcome. Takes a phrase such as {@code cafe pays 1.5 RNS to hanako}. */
@@ -184,7 +191,7 @@ public final class Sending {
         });
         Runtime.getRuntime().addShutdownHook(farewell);
         try (progress) {
-            return call.apply(progress);
+            return session.openRequests().send(() -> call.apply(progress));
         } finally {
             Runtime.getRuntime().removeShutdownHook(farewell);
         }

@@ -49,6 +49,7 @@ public final class WalletSession {
     Terminal terminal;
 
     private final NameBook names = new NameBook(this);
+    private final OpenRequests openRequests = new OpenRequests(this);
     private @Nullable Rensa rensa;
     private @Nullable ServiceStatus status;
     private Intent intent = new Intent.Other();
@@ -63,6 +64,10 @@ public final class WalletSession {
 
     public NameBook names() {
         return names;
+    }
+
+    public OpenRequests openRequests() {
+        return openRequests;
     }
 
     /** Notes what the command is about to send. */
@@ -128,11 +133,14 @@ public final class WalletSession {
     }
 
     String url() {
+        return findUrl().orElseThrow(this::missing);
+    }
+
+    Optional<String> findUrl() {
         return Optional.ofNullable(url)
                 .or(() -> terminal.variable("RENSA_WALLET_URL"))
                 .or(() -> ThisMachine.network(terminal)
-                        .map(network -> network.wallet().toString()))
-                .orElseThrow(this::missing);
+                        .map(network -> network.wallet().toString()));
     }
 
     /** The state of the service, which knows its network. */

@@ -1,5 +1,8 @@
 package dev.rensa.client;
 
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.ParameterizedTest;
+import dev.rensa.fixture.WalletAnswer;
 import static dev.rensa.client.ScriptedWallet.LOST;
 import static dev.rensa.client.ScriptedWallet.answer;
 import static dev.rensa.client.ScriptedWallet.payment;
@@ -115,8 +118,46 @@ class SendingTest {
         assertThat(wallet.requests).hasSize(2);
     }
 
+    @ParameterizedTest
+    @EnumSource
+    void shouldTellWhatAFirstAnswerMeans(WalletAnswer first) {
+        wallet.answers(answer(first.status(), first.body()));
+
+        assertThatThrownBy(order(impatient)::send)
+                .isInstanceOf(
+                        switch (first.meaning()) {
+                            case REFUSED -> RefusalException.class;
+                            case NOT_NOW -> WalletUnavailableException.class;
+                            case UNKNOWN -> UnknownOutcomeException.class;
+                        });
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void shouldStayInDoubtAfterALostAnswer(WalletAnswer second) {
+        // The long pause ends the library's own repetitions.
+        wallet.answers(LOST, answer(second.status(), second.body(), "Retry-After", "3600"));
+
+        assertThatThrownBy(order::send).isInstanceOf(UnknownOutcomeException.class);
+        assertThatThrownBy(order(rensa).idempotencyKey(order.idempotencyKey())::send)
+                .isInstanceOf(
+                        second.meaning() == WalletAnswer.Meaning.NOT_NOW
+                                ? WalletUnavailableException.class
+                                : UnknownOutcomeException.class);
+    }
+
     @Test
-    void shouldStayInDoubtWhenARepetitionIsRefused() {
+    void shouldEndTheDoubtWhenTheWalletHasLookedForTheKey() {
+        PaymentOrder lost = order(impatient);
+        wallet.answers(LOST, problem(422, "insufficient-funds"), problem(423, "locked"));
+
+        assertThatThrownBy(lost::send).isInstanceOf(UnknownOutcomeException.class);
+        assertThatThrownBy(lost::send).isInstanceOf(RefusalException.class);
+        assertThatThrownBy(lost::send).isInstanceOf(RefusalException.class);
+    }
+
+    @Test
+    void shouldNameTheKeyAndTheRefusalOfARepetition() {
         wallet.answers(LOST, problem(423, "locked"));
 
         assertThatThrownBy(order::send).isInstanceOfSatisfying(UnknownOutcomeException.class, e -> {
@@ -141,13 +182,8 @@ class SendingTest {
 
     @Test
     void shouldSayThatNothingWasPaidOnlyWhereThatIsCertain() {
-        for (var doubtful : List.of(
-                answer(502, "<html>"), answer(200, "<html>"), answer(200, "{}"), problem(500, "storage-failure"))) {
-            wallet.answers(doubtful);
-            assertThatThrownBy(order(impatient)::send).isInstanceOf(UnknownOutcomeException.class);
-        }
-        wallet.answers(problem(503, "no-node"));
-        assertThatThrownBy(order(impatient)::send).isInstanceOf(WalletUnavailableException.class);
+        wallet.answers(answer(200, "{}"));
+        assertThatThrownBy(order(impatient)::send).isInstanceOf(UnknownOutcomeException.class);
         wallet.answers(LOST);
         assertThatThrownBy(impatient::status).isInstanceOf(WalletUnavailableException.class);
         wallet.close();

@@ -3,6 +3,7 @@
 // A request is stored in the browser before it is sent, and stays there until the cashier has seen its end. It has its
 // own order number or idempotency key, so sending it again never pays again.
 import { call, freshName, post } from "../wallet/api.js";
+import { endsRequest, refusesContent } from "../wallet/certainty.js";
 import { keep, kept } from "./storage.js";
 
 const WAIT = { Prefer: "handling=strict, wait=10" };
@@ -17,9 +18,6 @@ const ARRIVAL_MILLIS = 45_000;
 /** A stalled wallet can accept a sale much later, so its cancellation is repeated for this long. */
 const STALL_MILLIS = 3_600_000;
 const STALL_PAUSE_MILLIS = 10_000;
-
-/** The wallet gives these refusals before it looks for an earlier attempt. */
-const SAYS_NOTHING = [401, 403, 423, 429];
 
 /** 64 random bits keep apart the orders of all tills of a shop. */
 const ORDER_DIGITS = 16;
@@ -100,7 +98,7 @@ async function cancel(request) {
       return { state: "cancelled" };
     }
     // A replica of release 0.4 undoes a sale only after it is final.
-    const mayPass = failure.unsure !== false || SAYS_NOTHING.includes(failure.status) || failure.code === "sale-pending";
+    const mayPass = !refusesContent(failure) || failure.code === "sale-pending";
     return { state: mayPass ? "cancelling" : "refused", failure };
   }
 }
@@ -142,9 +140,7 @@ async function send(request, inDoubt) {
     await keep(Object.assign(request, { refundId: refund.id }));
     return stepOf(sale, refund);
   } catch (failure) {
-    // The status of a standstill is 503, but it refuses this attempt. An earlier attempt may still be on its way.
-    const isRefusal = failure.unsure === false || (failure.code === "standstill" && !inDoubt);
-    if (!isRefusal || (inDoubt && SAYS_NOTHING.includes(failure.status))) {
+    if (!endsRequest(failure, inDoubt)) {
       throw failure;
     }
     return { state: "refused", failure };

@@ -38,7 +38,7 @@ export class Problem extends Error {
 
   /** Whether what was asked for may have happened all the same: a proxy on the way says no without knowing. */
   get unsure() {
-    return this.status >= 500 || this.code === "";
+    return this.status >= 500 || this.status === 408 || this.code === "";
   }
 }
 

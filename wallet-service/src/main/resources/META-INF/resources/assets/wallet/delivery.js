@@ -1,7 +1,24 @@
-// Sends a request that moves value exactly once. Until an answer comes the tab keeps it with its idempotency key, so that
-// even a reload cannot make it two. Meanwhile the view offers a retry instead of its form.
-import { explain, freshName } from "./api.js";
-import { announce, once, say, timeText } from "./dom.js";
+// Sends a request that moves value exactly once. The tab keeps a form's idempotency key until the wallet has accepted a
+// request with it, so that neither a reload nor a refused retry can pay twice.
+//
+// 1. The answer is lost. The view offers a retry instead of its form.
+// 2. The retry is refused, for example by a locked vault. That says nothing about the first attempt, so the view stays.
+// 3. If the wallet refuses the request itself, the person may change it. The changed request has the same key, so the
+//    wallet accepts at most one of the two.
+import { explain, freshName, NoAnswer } from "./api.js";
+import { endsRequest, isTaken, refusesContent } from "./certainty.js";
+import { announce, once, say, setText, timeText } from "./dom.js";
+
+/** The idempotency key of a form or a button. It stays the same, also across a reload, until `dropKey`. */
+export function keyOf(place) {
+  const key = sessionStorage.getItem(`${place}.key`) ?? freshName();
+  sessionStorage.setItem(`${place}.key`, key);
+  return key;
+}
+
+export function dropKey(place) {
+  sessionStorage.removeItem(`${place}.key`);
+}
 
 /**
  * Returns the function that sends a request.
@@ -12,12 +29,34 @@ import { announce, once, say, timeText } from "./dom.js";
  */
 export function deliveryOf(parts, place, { send, describe, done }) {
   const kept = () => JSON.parse(sessionStorage.getItem(place));
+  const keep = (request) => (request ? sessionStorage.setItem(place, JSON.stringify(request)) : sessionStorage.removeItem(place));
   const showUnfinished = () => {
     parts.unfinished.hidden = !kept();
     parts.form.hidden = Boolean(kept());
+    parts.changeRequest.hidden = true;
     if (kept()) {
       describe(kept());
     }
+  };
+  const finish = () => {
+    keep(null);
+    dropKey(place);
+  };
+  const fail = (failure, earlier) => {
+    if (isTaken(failure)) {
+      finish();
+      showUnfinished();
+      parts.error.hidden = false;
+      setText(parts.error, say("earlierAccepted"));
+      return;
+    }
+    if (endsRequest(failure, false)) {
+      // Only this attempt has ended. An earlier one stays unfinished.
+      keep(earlier);
+    }
+    showUnfinished();
+    parts.changeRequest.hidden = !refusesContent(failure);
+    explain(kept() ? parts.unfinishedError : parts.error, failure);
   };
   let sending = false;
   const deliver = async (request) => {
@@ -25,24 +64,28 @@ export function deliveryOf(parts, place, { send, describe, done }) {
       return;
     }
     sending = true;
+    const earlier = kept();
     try {
-      sessionStorage.setItem(place, JSON.stringify(request));
+      keep(request);
       const answer = await send(request, { "Idempotency-Key": request.name });
-      sessionStorage.removeItem(place);
+      if (!answer?.id) {
+        throw new NoAnswer("the answer is not the wallet's");
+      }
+      finish();
       done(answer);
     } catch (failure) {
-      if (!failure.unsure) {
-        sessionStorage.removeItem(place);
-      }
-      showUnfinished();
-      explain(failure.unsure ? parts.unfinishedError : parts.error, failure);
+      fail(failure, earlier);
     } finally {
       sending = false;
     }
   };
   parts.askAgain.addEventListener("click", () => once(parts.askAgain, () => deliver(kept())));
+  parts.changeRequest.addEventListener("click", () => {
+    parts.changeRequest.hidden = true;
+    parts.form.hidden = false;
+  });
   showUnfinished();
-  return (request) => deliver({ ...request, name: freshName() });
+  return (request) => deliver({ ...request, name: kept()?.name ?? keyOf(place) });
 }
 
 /** The words for an answer to a request that the wallet had accepted before; undefined for a new one. */

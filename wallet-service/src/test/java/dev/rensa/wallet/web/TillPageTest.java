@@ -1,5 +1,8 @@
 package dev.rensa.wallet.web;
 
+import org.junit.jupiter.api.Tag;
+import com.microsoft.playwright.Request;
+import dev.rensa.fixture.WalletAnswer;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static dev.rensa.wallet.fixture.AssetSteps.carryOut;
 import static dev.rensa.wallet.fixture.AssetSteps.move;
@@ -86,13 +89,16 @@ class TillPageTest extends PageTestBase {
         /** The wallet refuses orders, because the network makes no blocks. */
         STANDSTILL,
         /** The wallet refuses orders, because the ledger already has them. */
-        ORDER_PAID
+        ORDER_PAID,
+        /** Orders get the answer in {@code refusal}. */
+        REFUSES
     }
 
     private final String points = AssetSteps.freshSymbol();
     private final ScheduledExecutorService miner = Executors.newSingleThreadScheduledExecutor();
     private volatile boolean mining;
     private Line line = Line.OPEN;
+    private WalletAnswer refusal = WalletAnswer.LOCKED;
     private Page office;
     private Page till;
     private String bakery;
@@ -146,6 +152,52 @@ class TillPageTest extends PageTestBase {
         movesThePointsOfALostKey();
         letsAnEnrollerReplaceALostCard();
         expectConsoleError("Failed to load resource");
+    }
+
+    @Test
+    @Tag("long")
+    void shouldChargeAndRefundOnceWhateverAnswersARepetition() {
+        openTheShop();
+        giveOutCards();
+        setUpTheTill();
+
+        survivesEachAnswer(() -> charge("100", Line.DOWN));
+        assertThat(answer()).containsText("Paid 100 ");
+        sales().body("sales", hasSize(1));
+
+        button(till, "Next customer").click();
+        newestSale().getByRole(AriaRole.BUTTON).click();
+        till.getByLabel("Refund").fill("30");
+        survivesEachAnswer(() -> {
+            line = Line.LOSES_ANSWER;
+            button(till, "Undo the sale").click();
+        });
+        assertThat(answer()).containsText("Refunded 30 ");
+        sales().body("totals.refunds", equalTo(1));
+        button(till, "Next customer").click();
+        till.evaluate("localStorage.clear()");
+        expectConsoleError("Failed to load resource");
+    }
+
+    /** The till repeats a request by itself after each reload. A refused key leads to the form for the key. */
+    private void survivesEachAnswer(Runnable loseAnswer) {
+        loseAnswer.run();
+        assertThat(title()).hasText("No answer yet");
+        for (WalletAnswer second : WalletAnswer.values()) {
+            refusal = second;
+            line = Line.REFUSES;
+            till.waitForResponse(response -> isOrder(response.request()), till::reload);
+            line = Line.DOWN;
+            if (second.status() == 401) {
+                enterKey(till, key);
+            }
+            assertThat(answer()).hasAttribute("data-state", "unknown");
+        }
+        line = Line.OPEN;
+    }
+
+    private static boolean isOrder(Request request) {
+        return request.method().equals("POST") && request.url().contains("/sales");
     }
 
     private void openTheShop() {
@@ -533,8 +585,7 @@ class TillPageTest extends PageTestBase {
     }
 
     private void carry(Route route) {
-        boolean orders =
-                route.request().method().equals("POST") && route.request().url().contains("/sales");
+        boolean orders = isOrder(route.request());
         if (line == Line.DOWN) {
             route.abort();
         } else if (line == Line.LOSES_ANSWER && orders) {
@@ -549,6 +600,8 @@ class TillPageTest extends PageTestBase {
             route.fulfill(new Route.FulfillOptions()
                     .setStatus(409)
                     .setBody("{\"code\":\"order-paid\",\"detail\":\"do not charge this sale again\"}"));
+        } else if (line == Line.REFUSES && orders) {
+            LostAnswerPageTest.answering(refusal).accept(route);
         } else if (line == Line.IMPATIENT) {
             Map<String, String> headers = new HashMap<>(route.request().headers());
             headers.put("prefer", "handling=strict");

@@ -100,4 +100,18 @@ public enum RefusalReason {
                 .findFirst()
                 .orElse(OTHER);
     }
+
+    /**
+     * Whether the wallet gives this refusal only after it has looked for an earlier request with the same idempotency key
+     * or order number. Other refusals, such as {@link #LOCKED}, say nothing about an earlier request.
+     */
+    public boolean followsKeyLookup() {
+        return switch (this) {
+            case IDEMPOTENCY_KEY_REUSED, ORDER_TAKEN, ORDER_UNDONE, ORDER_PAID, APPROVAL_REFUSED -> true;
+            case TRANSFER_LIMIT, DAY_LIMIT, TILL_LIMIT, RECIPIENT_NOT_ALLOWED, APPROVAL_NEEDED -> true;
+            case INSUFFICIENT_FUNDS, ACCOUNT_FROZEN, NOT_MEMBER, CAP_EXCEEDED, LAST_DAY_PASSED, SYMBOL_TAKEN -> true;
+            case NOT_ISSUER, NOT_TRANSFERABLE, NOT_CONTROLLABLE, CARD_REVOKED -> true;
+            default -> false;
+        };
+    }
 }

@@ -105,11 +105,13 @@ final class FailedAttempt extends Exception {
         if (status >= 500 || status == 408) {
             return new FailedAttempt(message, null, code, !UNCHANGED.contains(code), true, pause);
         }
+        // An answer without a code is a proxy's, which can also refuse the wallet's response. Only 407 precedes the call.
+        boolean uncertain = code.isEmpty() && status != 407;
         // Other codes with 429 are quotas for an hour or a day.
         if (status == 429 && (code.isEmpty() || code.equals("too-many-requests"))) {
-            return new FailedAttempt(message, null, code, false, true, pause);
+            return new FailedAttempt(message, null, code, uncertain, true, pause);
         }
-        return new FailedAttempt(message, problem, code, false, false, Duration.ZERO);
+        return new FailedAttempt(message, problem, code, uncertain, false, Duration.ZERO);
     }
 
     /** The exception for a call that certainly changed nothing. */

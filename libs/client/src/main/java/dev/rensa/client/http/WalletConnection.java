@@ -37,6 +37,7 @@ public final class WalletConnection implements AutoCloseable {
     private final Duration timeout;
     private final Duration retryTime;
     private final HttpLease http;
+    private final UnansweredKeys unanswered = new UnansweredKeys();
 
     /**
      * Creates one. {@code Rensa.builder} is the usual way.
@@ -168,7 +169,28 @@ public final class WalletConnection implements AutoCloseable {
         T run() throws FailedAttempt;
     }
 
+    /** Carries an unknown outcome over to later calls with the same idempotency key. */
     private <T> T repeat(HttpCall call, Attempt<T> attempt) {
+        try {
+            T answer = retry(call, attempt);
+            unanswered.remove(call);
+            return answer;
+        } catch (UnknownOutcomeException unknown) {
+            unanswered.add(call);
+            throw unknown;
+        } catch (RefusalException refusal) {
+            if (unanswered.contains(call) && !refusal.reason().followsKeyLookup()) {
+                throw new UnknownOutcomeException(
+                        call + " got no answer earlier, and its repetition was refused: " + refusal.getMessage(),
+                        call.key(),
+                        refusal);
+            }
+            unanswered.remove(call);
+            throw refusal;
+        }
+    }
+
+    private <T> T retry(HttpCall call, Attempt<T> attempt) {
         RetryPauses pauses = null;
         // The flag stays set after a refused retry (locked vault, revoked key): an earlier attempt may have succeeded.
         boolean outcomeUnknown = false;

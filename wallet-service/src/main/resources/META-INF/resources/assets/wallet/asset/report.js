@@ -1,7 +1,7 @@
 // An asset's statement of a period, with what each shop is owed, its CSV, and its proof.
-import { explainReason, freshName, post, query, saveAnswer } from "../api.js";
+import { explainReason, post, query, saveAnswer } from "../api.js";
 import { dayText, offerMonths, plusDays } from "../days.js";
-import { follow } from "../delivery.js";
+import { dropKey, follow, keyOf } from "../delivery.js";
 import { announce, copy, fillList, say, setOptional, setText } from "../dom.js";
 import { clicks, submits } from "../forms.js";
 import { sentence, show, unitsToExact } from "../money.js";
@@ -34,13 +34,12 @@ export async function reportView(symbol) {
   submits(parts.form, parts.error, load);
   submits(parts.shopForm, parts.shopError, () => showShop(parts, statement));
   clicks(parts.csv, parts.error, () => saveAnswer(`${path}/statement.csv${period()}`));
-  const keys = new Map();
   clicks(parts.certify, parts.proofError, () => {
     const walletId = asset.issuerWalletId ?? picker.chosen()[0]?.id;
     if (!walletId) {
       throw new Error(say("walletMissing"));
     }
-    return certify(parts, statement, { walletId, account: asset.issuerAccount }, keys);
+    return certify(parts, statement, { walletId, account: asset.issuerAccount });
   });
   clicks(parts.genesis, parts.proofError, () => saveAnswer("/genesis", "genesis.json"));
   await load();
@@ -111,14 +110,12 @@ async function showShop(parts, { asset, definition, from, to }) {
 
 /**
  * The proof is the receipt of one transaction that certifies the day before the period and its last day.
- *
- * @param keys the idempotency keys of this view, so that a second click pays no second fee
+ * The tab keeps its idempotency key, so that a second click pays no second fee.
  */
-async function certify(parts, { asset, definition, from, to }, { walletId, account }, keys) {
-  const request = `${walletId} ${from} ${to}`;
-  keys.set(request, keys.get(request) ?? freshName());
+async function certify(parts, { asset, definition, from, to }, { walletId, account }) {
+  const place = `rensa.certify.${asset}.${walletId}.${account}.${from}.${to}`;
   const operations = [plusDays(from, -1), to].map((day) => ({ kind: "certify", asset, day }));
-  const headers = { "Idempotency-Key": keys.get(request), Prefer: `wait=${WAIT_SECONDS}` };
+  const headers = { "Idempotency-Key": keyOf(place), Prefer: `wait=${WAIT_SECONDS}` };
   const transfer = await post(`/wallets/${encodeURIComponent(walletId)}/operations`, { account, operations }, headers);
   if (transfer.state === "final") {
     const name = `${definition.symbol}-${from}-${to}-proof.json`;
@@ -127,7 +124,7 @@ async function certify(parts, { asset, definition, from, to }, { walletId, accou
     parts.command.hidden = false;
     announce(say("proofSaved"));
   } else if (isUnpaid(transfer.state)) {
-    keys.delete(request);
+    dropKey(place);
     explainReason(parts.proofError, transfer.reasonCode, transfer.reason);
   } else {
     // The transfer's page offers the receipt once it is final.
