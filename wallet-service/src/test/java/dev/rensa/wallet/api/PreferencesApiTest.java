@@ -91,6 +91,36 @@ class PreferencesApiTest {
                 .body("detail", containsString("`colour`"));
     }
 
+    @Test
+    void shouldNameAnIgnoredKeyAndRefuseItOnRequest() {
+        String wallet = "{\"label\":\"keyed\"}";
+        String sale = "{\"order\":\"7\",\"card\":\"1\",\"asset\":\"NONE\",\"amount\":1}";
+
+        keyed("k", "wait=1", wallet, "/wallets").statusCode(201).header("Rensa-Ignored-Parameters", "Idempotency-Key");
+        keyed("k", "handling=strict", wallet, "/wallets").statusCode(400).body("detail", containsString("no effect"));
+        keyed("k", "handling=strict", sale, "/sales").statusCode(400).body("detail", containsString("`order`"));
+        keyed("7", "handling=strict", sale, "/sales?shop=none").body("code", equalTo("unknown-wallet"));
+        keyed("honoured", "handling=strict", PAYMENT, "/wallets/faucet/transfers")
+                .statusCode(202)
+                .header("Rensa-Ignored-Parameters", nullValue());
+    }
+
+    @Test
+    void shouldRefuseAPayoutWhoseQueryAndBodyNameTwoAccounts() {
+        keyed("two-accounts", "wait=1", "{\"account\":1,\"lines\":[" + PAYMENT + "]}", "/wallets/faucet/payouts?account=0")
+                .statusCode(400)
+                .body("detail", containsString("differ in `account`"));
+    }
+
+    private static ValidatableResponse keyed(String key, String prefer, String body, String path) {
+        return given().contentType(ContentType.JSON)
+                .header("Prefer", prefer)
+                .header("Idempotency-Key", key)
+                .body(body)
+                .post(path)
+                .then();
+    }
+
     private static Response post(String resource, String prefer, String body) {
         return given().contentType(ContentType.JSON)
                 .header("Prefer", prefer)

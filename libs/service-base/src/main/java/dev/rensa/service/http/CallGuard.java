@@ -12,7 +12,6 @@ import org.jboss.resteasy.reactive.server.SimpleResourceInfo;
 public class CallGuard {
 
     private static final Logger AUDIT = Logger.getLogger("dev.rensa.audit");
-    private static final String IDEMPOTENCY_KEY = "Idempotency-Key";
 
     private final Routes routes;
     private final HttpRules rules;
@@ -33,8 +32,8 @@ public class CallGuard {
             rules.requireAdmin(request);
             logWhenAnswered(context);
         }
-        if (!MethodGuard.reads(request) && !request.headers().contains(IDEMPOTENCY_KEY)) {
-            request.headers().forEach((name, _) -> refuseMisspeltKey(name));
+        if (!MethodGuard.reads(request)) {
+            checkKey(route, request);
         }
         if (request.query() != null && rules.isApi(route.template())) {
             rules.queries().check(route.query().keySet(), context.queryParams(), route.call());
@@ -42,12 +41,20 @@ public class CallGuard {
         }
     }
 
+    private static void checkKey(Route route, HttpServerRequest request) {
+        if (!request.headers().contains(IgnoredKey.NAME)) {
+            request.headers().forEach((name, _) -> refuseMisspeltKey(name));
+        } else if (!route.readsKey()) {
+            IgnoredKey.report(request, "leave it out, and check the call's effect before you repeat the call");
+        }
+    }
+
     /** A client that sends {@code X-Idempotency-Key} would pay again with each repetition. */
     private static void refuseMisspeltKey(String header) {
         // Most headers are shorter, and each sale passes here.
-        if (header.length() >= IDEMPOTENCY_KEY.length() - 2 && InputNames.resembles(header, IDEMPOTENCY_KEY)) {
+        if (header.length() >= IgnoredKey.NAME.length() - 2 && InputNames.resembles(header, IgnoredKey.NAME)) {
             throw ProblemException.malformed("the header `" + JsonProblems.printable(header)
-                    + "` has no effect: write `" + IDEMPOTENCY_KEY + "` if this call takes a key");
+                    + "` has no effect: write `" + IgnoredKey.NAME + "` if this call takes a key");
         }
     }
 

@@ -15,6 +15,7 @@ import java.util.regex.Pattern;
  * @param produces media types of the response
  * @param query the query parameters by name
  * @param administrative whether only the operator may call it
+ * @param readsKey whether it reads the header {@code Idempotency-Key}
  */
 public record Route(
         String method,
@@ -22,7 +23,8 @@ public record Route(
         List<String> consumes,
         List<String> produces,
         SortedMap<String, Parameter> query,
-        boolean administrative) {
+        boolean administrative,
+        boolean readsKey) {
 
     /** The explorer has the lists of Esplora, whose cursors are part of the path. */
     private static final Pattern PAGED_BY_PATH = Pattern.compile("/api/(blocks|.*/txs)(/chain|/mempool)?(/\\{\\w+})?");

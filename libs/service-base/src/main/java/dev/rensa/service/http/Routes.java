@@ -1,5 +1,6 @@
 package dev.rensa.service.http;
 
+import jakarta.ws.rs.HeaderParam;
 import dev.rensa.protocol.api.route.Administrative;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.context.Initialized;
@@ -153,7 +154,15 @@ public class Routes {
                                 .map(types -> List.of(types.value()))
                                 .orElse(List.of()),
                         query(method),
-                        method.isAnnotationPresent(Administrative.class)));
+                        method.isAnnotationPresent(Administrative.class),
+                        readsKey(method)));
+    }
+
+    private static boolean readsKey(Method method) {
+        return method.isAnnotationPresent(IgnoredKey.ReportedByRoute.class)
+                || Stream.of(method.getParameters())
+                        .flatMap(parameter -> Stream.ofNullable(parameter.getAnnotation(HeaderParam.class)))
+                        .anyMatch(header -> header.value().equals(IgnoredKey.NAME));
     }
 
     private static String template(Method method) {

@@ -144,7 +144,7 @@ public class PayoutResource {
     public Response createPayout(
             @PathParam("id") String id,
             @HeaderParam(WalletInputs.IDEMPOTENCY_KEY) @RequestKey @NotNull(message = KEY_MISSING) String key,
-            @QueryParam("account") @DefaultValue("0") @AccountIndex int account,
+            @QueryParam("account") @AccountIndex @Nullable Integer account,
             @QueryParam("asset") @NodeParameters.AssetName @Nullable String asset,
             @QueryParam("kind") @PayoutKind @Nullable String kind,
             @QueryParam("lastDay") @IssueLastDay @Nullable String lastDay,
@@ -158,10 +158,9 @@ public class PayoutResource {
                     "each line must be an object with recipient, amount or coins, and optionally memo, fee "
                             + "or urgency");
         }
-        // Generated clients send the default 0 unasked, so it does not contradict the body.
         Integer payer = either(
                 "account",
-                account == 0 ? null : account,
+                account,
                 RequestReader.isGiven(body.account()) ? RequestReader.index(body.account()) : null);
         return accept(
                 lookup.wallet(id),
@@ -190,7 +189,7 @@ public class PayoutResource {
     public Response createPayoutFromTable(
             @PathParam("id") String id,
             @HeaderParam(WalletInputs.IDEMPOTENCY_KEY) @RequestKey @NotNull(message = KEY_MISSING) String key,
-            @QueryParam("account") @DefaultValue("0") @AccountIndex int account,
+            @QueryParam("account") @AccountIndex @Nullable Integer account,
             @QueryParam("asset") @NodeParameters.AssetName @Nullable String asset,
             @QueryParam("kind") @PayoutKind @Nullable String kind,
             @QueryParam("lastDay") @IssueLastDay @Nullable String lastDay,
@@ -203,7 +202,7 @@ public class PayoutResource {
         return accept(
                 wallet,
                 key,
-                account,
+                Objects.requireNonNullElse(account, 0),
                 terms,
                 terms.map(it -> PayoutReader.table(body, charset, it.definition()))
                         .orElseGet(() -> PayoutReader.table(
@@ -219,7 +218,7 @@ public class PayoutResource {
     public Response createFromWorkbook(
             @PathParam("id") String id,
             @HeaderParam(WalletInputs.IDEMPOTENCY_KEY) @RequestKey @NotNull(message = KEY_MISSING) String key,
-            @QueryParam("account") @DefaultValue("0") @AccountIndex int account,
+            @QueryParam("account") @AccountIndex @Nullable Integer account,
             @QueryParam("asset") @NodeParameters.AssetName @Nullable String asset,
             @QueryParam("kind") @PayoutKind @Nullable String kind,
             @QueryParam("lastDay") @IssueLastDay @Nullable String lastDay,

@@ -1,5 +1,6 @@
 package dev.rensa.wallet.shop.api;
 
+import dev.rensa.service.http.IgnoredKey;
 import static dev.rensa.wallet.transfer.recovery.RecoveryNeed.COMPLETE_HISTORY;
 import static dev.rensa.wallet.transfer.recovery.RecoveryNeed.EVERYTHING;
 import static dev.rensa.wallet.transfer.recovery.RecoveryNeed.NEXT_NONCE;
@@ -143,10 +144,12 @@ public class SaleResource {
                     + " standstill: this attempt charged nothing, so take another payment. If an earlier attempt got"
                     + " no answer, repeat the sale until it is accepted, and then cancel it")
     @RecoveryNeeds({COMPLETE_HISTORY, EVERYTHING, NEXT_NONCE, NOT_FOUND, REFUSAL})
+    @IgnoredKey.ReportedByRoute
     public Response createSale(
             @QueryParam("shop") @SellerLookup.Shop @Nullable String shop,
             @NotNull @Valid TillBodies.NewSale body,
             @Context HttpServerRequest request) {
+        IgnoredKey.reportUnless(body.order(), request, "`order` identifies a sale, so send that as the key, or no key");
         Seller seller = sellers.seller(shop);
         AssetDefinition asset = sellers.asset(body.asset());
         long spent = Objects.requireNonNullElse(units(body.amount(), body.quantity(), "", asset), 0L);
