@@ -232,8 +232,20 @@ groups:
           severity: critical
         annotations:
           summary: The wallet of {{ $labels.namespace }} can reach no node
-          description: Transfers are accepted and stored, but not submitted.
+          description: New payments are refused, and open ones are not submitted.
           runbook: docs/operate/alerts.md#rensawalletwithoutnodes
+      - alert: RensaWalletRefusesPayments
+        # The other obstacles have their own alerts.
+        expr: >-
+          max by (namespace, rensa, pod, code)
+          (rensa_wallet_obstacle{code=~"database|vault-locked|too-many-open-transfers"}) > 0
+        for: 2m
+        labels:
+          severity: critical
+        annotations:
+          summary: The wallet {{ $labels.pod }} refuses all payments ({{ $labels.code }})
+          description: No payment is accepted, so no work looks stalled. `rensa status` names the step.
+          runbook: docs/operate/alerts.md#rensawalletrefusespayments
       - alert: RensaWalletFailures
         expr: >-
           sum by (namespace, rensa, pod) (rate(http_server_requests_seconds_count{container="wallet", status=~"5.."}[10m]))

@@ -242,6 +242,20 @@ class RensaCliTest {
         assertThat(early.err()).contains("it waits");
     }
 
+    @ParameterizedTest
+    @CsvSource({"false, vault-locked, is not ready", "false, database, is not ready", "true, standstill, cannot pay"})
+    void shouldFailInEachFormOfTheStatusWhileTheWalletCannotPay(boolean ready, String code, String verdict) {
+        wallet.on(
+                "GET /status",
+                "{'ready':%s,'openTransfers':0,'nodes':[],'obstacles':[{'code':'%s','detail':'Act.'}]}".formatted(ready, code));
+
+        Run plain = run("status");
+
+        assertThat(plain.out()).contains(verdict);
+        assertThat(plain.err()).contains("Act. [" + code + "]");
+        assertThat(List.of(plain.status(), run("status --json").status())).containsOnly(3);
+    }
+
     @Test
     void shouldShowRecoveryStuckTransfersAndARecentRestoreWithoutFailing() {
         String status = """

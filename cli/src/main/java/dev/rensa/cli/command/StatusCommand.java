@@ -1,5 +1,7 @@
 package dev.rensa.cli.command;
 
+import dev.rensa.client.view.ServiceStatus;
+import java.util.Optional;
 import dev.rensa.cli.local.IsolationWarning;
 import dev.rensa.cli.local.NetworkHome;
 import dev.rensa.cli.local.ProcessTable;
@@ -30,11 +32,16 @@ public final class StatusCommand {
             return;
         }
         NetworkHome home = NetworkHome.of(terminal);
-        if (ProcessTable.print(home, terminal)) {
+        Optional<ServiceStatus> wallet = home.wasStarted() ? session.statusIfAnswering() : Optional.empty();
+        Optional<ServiceStatus> refusing = wallet.filter(WalletStatusReport::refusesPayments);
+        if (ProcessTable.print(home, terminal, refusing.isPresent())) {
             terminal.say("");
             Status.print(home.settings().nodes(), terminal);
-            session.statusIfAnswering().ifPresent(wallet -> WalletStatusReport.printNotices(wallet.json(), terminal));
+            wallet.ifPresent(status -> WalletStatusReport.printNotices(status.json(), terminal));
             IsolationWarning.print(home.settings(), terminal);
+            if (refusing.isPresent()) {
+                throw WalletStatusReport.cannotPay(refusing.get());
+            }
         }
     }
 }

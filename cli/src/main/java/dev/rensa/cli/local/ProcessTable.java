@@ -15,7 +15,7 @@ public final class ProcessTable {
     private ProcessTable() {}
 
     /** Prints the table, and tells whether any process runs. */
-    public static boolean print(NetworkHome home, Terminal terminal) throws IOException {
+    public static boolean print(NetworkHome home, Terminal terminal, boolean walletRefuses) throws IOException {
         if (!home.wasStarted()) {
             throw CommandFailure.refused(
                     "no-network",
@@ -28,7 +28,7 @@ public final class ProcessTable {
         for (ProcessName name : network.names()) {
             Optional<RunningProcess> process = RunningProcess.find(home, name);
             boolean isElsewhere = process.isEmpty() && DataLocks.isHeld(home, name);
-            String state = process.map(running -> state(running, network))
+            String state = process.map(running -> state(running, network, walletRefuses))
                     .orElseGet(() -> isElsewhere
                             ? "runs elsewhere: an unknown process has locked its data"
                             : down(name, network));
@@ -69,10 +69,10 @@ public final class ProcessTable {
                 .orElse(List.of());
     }
 
-    private static String state(RunningProcess process, NetworkSettings network) {
+    private static String state(RunningProcess process, NetworkSettings network, boolean walletRefuses) {
         String number = "    process " + process.handle().pid();
         String health = HealthProbe.passes(network.readiness(process.name()))
-                ? "is healthy" + number
+                ? (walletRefuses && process.name().equals(ProcessName.WALLET) ? "cannot pay" : "is healthy") + number
                 : "is not healthy" + number + ", see ./rensa logs " + process.name();
         return health
                 + process.unit().map(unit -> ", unit " + unit).orElse("")

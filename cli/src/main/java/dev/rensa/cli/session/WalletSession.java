@@ -186,7 +186,7 @@ public final class WalletSession {
 
     /** Whether the network has assets. Only a node knows, so this fails while none is usable. */
     public boolean hasAssets() {
-        if (!status().hasAssets() && !status().isReady()) {
+        if (!status().hasAssets() && !status().hasNode()) {
             throw new WalletUnavailableException("no node is usable at the moment", "no-node", null);
         }
         return status().hasAssets();

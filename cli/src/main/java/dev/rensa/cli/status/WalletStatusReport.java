@@ -20,11 +20,11 @@ public final class WalletStatusReport {
 
     private WalletStatusReport() {}
 
-    /** Ends with a failure if the wallet is not ready. */
+    /** Ends with a failure if the wallet cannot pay. */
     public static void print(WalletSession session) {
         Terminal terminal = session.terminal();
         ServiceStatus status = session.rensa().status();
-        String withoutAssets = status.isReady() ? "no" : "unknown";
+        String withoutAssets = status.hasNode() ? "no" : "unknown";
         TextTable table = new TextTable()
                 .row("network", status.networkName().orElse("unknown"))
                 .row("assets", status.hasAssets() ? "yes" : withoutAssets)
@@ -40,25 +40,29 @@ public final class WalletStatusReport {
                                     .map(reason -> ": " + reason)
                                     .orElse(""));
         }
-        boolean cannotWrite = status.json()
-                .findObject("reconciliation")
-                .flatMap(it -> it.findObject("problem"))
-                .filter(problem -> problem.text("code").equals("cannot-write"))
-                .isPresent();
-        String ready = cannotWrite || status.json().has("standstill")
-                ? " answers, but no payment becomes final."
-                : " is ready.";
-        terminal.say(
-                "The wallet at " + session.rensa().connection().url() + (status.isReady() ? ready : " is not ready."));
+        String verdict = status.isReady() ? " answers, but cannot pay." : " is not ready.";
+        terminal.say("The wallet at " + session.rensa().connection().url() + (status.canPay() ? " is ready." : verdict));
         terminal.say(table);
         printStandstills(status.json(), terminal);
         printNotices(status.json(), terminal);
-        if (!status.isReady()) {
-            throw new CommandFailure(
-                            ExitStatus.UNAVAILABLE, "not-ready", "The wallet needs its database and a usable node.")
-                    .with("status", status.json());
+        if (!status.canPay()) {
+            throw cannotPay(status);
         }
         terminal.result(status.json());
+    }
+
+    /** Whether the wallet refuses all payments for a cause that no node's line shows. */
+    public static boolean refusesPayments(ServiceStatus status) {
+        return !status.isReady() && status.hasNode();
+    }
+
+    public static CommandFailure cannotPay(ServiceStatus status) {
+        List<String> causes = status.json().has("obstacles")
+                ? status.json().list("obstacles", each -> each.text("detail") + " [" + each.text("code") + "]")
+                : List.of();
+        return new CommandFailure(ExitStatus.UNAVAILABLE, "not-ready", "The wallet cannot pay now.")
+                .listing(causes)
+                .with("status", status.json());
     }
 
     /** Says which nodes fail the proof, what a recent restore has lost, and what the wallet waits for. */

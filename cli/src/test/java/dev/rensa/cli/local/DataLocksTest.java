@@ -54,7 +54,7 @@ class DataLocksTest {
             if (name.isNode()) {
                 assertRefused(() -> new ChainSwap(name, "7:ab:9", "aside").commit(test.home));
             }
-            ProcessTable.print(test.home, test.terminal);
+            ProcessTable.print(test.home, test.terminal, false);
             assertThat(test.output())
                     .containsPattern(name + " .* runs elsewhere")
                     .doesNotContain("Nothing is running");

@@ -85,7 +85,7 @@ class HomeProcessesTest {
 
         int port = health.getAddress().getPort();
         new NetworkSettings(1, false, port, port, port, port, port).write(test.home.settingsFile());
-        ProcessTable.print(test.home, test.terminal);
+        ProcessTable.print(test.home, test.terminal, false);
         assertThat(test.output())
                 .contains("wallet has ended. Its last error: 10:01 ERROR The disk", "./rensa start wallet");
     }

@@ -55,9 +55,4 @@ class DatabaseCheck {
             task.run(() -> file.get().trouble().ifPresent(why -> task.waitsFor(Dependency.DATABASE, why)));
         }
     }
-
-    /** Why the database takes no writes, if it does not. */
-    Optional<Wait> trouble() {
-        return task.failure().or(task::stall);
-    }
 }

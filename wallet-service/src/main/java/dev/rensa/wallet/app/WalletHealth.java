@@ -1,5 +1,8 @@
 package dev.rensa.wallet.app;
 
+import dev.rensa.wallet.api.admin.Obstacles;
+import dev.rensa.wallet.api.admin.Obstacle;
+import java.util.List;
 import dev.rensa.service.progress.Progress;
 import dev.rensa.service.progress.Task;
 import dev.rensa.service.progress.Wait;
@@ -52,24 +55,15 @@ final class WalletHealth {
     @Readiness
     @Singleton
     static class StorageCheck implements HealthCheck {
-        private final DatabaseCheck database;
-        private final TransferWriter writer;
-        private final Nodes nodes;
+        private final Obstacles obstacles;
 
-        StorageCheck(DatabaseCheck database, TransferWriter writer, Nodes nodes) {
-            this.database = database;
-            this.writer = writer;
-            this.nodes = nodes;
+        StorageCheck(Obstacles obstacles) {
+            this.obstacles = obstacles;
         }
 
         @Override
         public HealthCheckResponse call() {
-            // Without a usable node, the writer does not try to get a lost lease back.
-            Optional<String> trouble = database.trouble()
-                    .or(() -> writer.progress()
-                            .blockage()
-                            .filter(_ -> !nodes.usable().isEmpty()))
-                    .map(Wait::detail);
+            Optional<String> trouble = obstacles.databaseTrouble().map(Wait::detail);
             var response = HealthCheckResponse.named("storage").status(trouble.isEmpty());
             return trouble.map(reason -> response.withData("reason", reason))
                     .orElse(response)
@@ -82,8 +76,10 @@ final class WalletHealth {
     @Singleton
     static class NodesCheck implements HealthCheck {
         private final Nodes nodes;
+        private final Obstacles obstacles;
 
-        NodesCheck(Nodes nodes) {
+        NodesCheck(Nodes nodes, Obstacles obstacles) {
+            this.obstacles = obstacles;
             this.nodes = nodes;
         }
 
@@ -91,10 +87,28 @@ final class WalletHealth {
         public HealthCheckResponse call() {
             int usable = nodes.usable().size();
             // The operator must reach a wallet that refuses the nodes' ledger, to read why and to decide.
-            boolean isUp = usable > 0 || nodes.otherLedger().isPresent() || nodes.refusesGenesis();
+            boolean isUp = !obstacles.has(Obstacle.NO_NODE) || nodes.otherLedger().isPresent() || nodes.refusesGenesis();
             var response = HealthCheckResponse.named("nodes").status(isUp).withData("usable", usable);
             String reasons = nodes.reasons();
             return (reasons.isEmpty() ? response : response.withData("reasons", reasons)).build();
+        }
+    }
+
+    /** Names all obstacles, and stays up: an administrator must reach the wallet to unlock its vault. */
+    @Readiness
+    @Singleton
+    static class PaymentsCheck implements HealthCheck {
+        private final Obstacles obstacles;
+
+        PaymentsCheck(Obstacles obstacles) {
+            this.obstacles = obstacles;
+        }
+
+        @Override
+        public HealthCheckResponse call() {
+            List<String> codes = obstacles.present().stream().map(Obstacle::code).toList();
+            var response = HealthCheckResponse.named("payments").up();
+            return (codes.isEmpty() ? response : response.withData("obstacles", String.join(", ", codes))).build();
         }
     }
 

@@ -1,5 +1,7 @@
 package dev.rensa.wallet.app;
 
+import dev.rensa.wallet.api.admin.Obstacles;
+import dev.rensa.wallet.api.admin.Obstacle;
 import dev.rensa.service.proof.Proofs;
 import dev.rensa.wallet.api.event.TransferStreams;
 import dev.rensa.wallet.node.NodeState;
@@ -60,6 +62,15 @@ class WalletMetrics {
                     .baseUnit("nodes")
                     .tag("state", state.code())
                     .description("Known nodes, by state")
+                    .register(registry);
+        }
+    }
+
+    void registerObstacles(@Observes StartupEvent event, MeterRegistry registry, Obstacles obstacles) {
+        for (Obstacle obstacle : Obstacle.values()) {
+            Gauge.builder("rensa.wallet.obstacle", obstacles, all -> all.has(obstacle) ? 1 : 0)
+                    .tag("code", obstacle.code())
+                    .description("1 while the wallet cannot pay for this reason")
                     .register(registry);
         }
     }

@@ -18,7 +18,7 @@ import { linkToExplorer } from "./explorer.js";
 import { keyView } from "./key.js";
 import { keysView } from "./keys.js";
 import { loadNames } from "./names.js";
-import { hasAssets, height, loadStatus, status } from "./network.js";
+import { hasAssets, hasNode, height, loadStatus, status } from "./network.js";
 import { showNotices } from "./notices.js";
 import { payoutView } from "./payout.js";
 import { payoutReportView } from "./payouts.js";
@@ -241,7 +241,7 @@ async function refresh(current) {
     const before = status();
     await loadStatus();
     showStatus();
-    if (before.ready !== status().ready) {
+    if (before.ready !== status().ready || hasNode(before) !== hasNode(status())) {
       reloadsDue = RELOADS_PER_CHANGE;
       await loadNames();
     }

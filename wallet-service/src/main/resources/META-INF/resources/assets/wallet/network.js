@@ -29,10 +29,14 @@ export function height() {
   return Math.max(known.followedHeight ?? 0, ...heights);
 }
 
+export function hasNode({ network, nodes }) {
+  return Boolean(network) && nodes.some((node) => node.usable);
+}
+
 /** Gets something that only a node knows, or the fallback while there is no node. The page has a notice for that. */
 export async function getFromNode(path, fallback) {
   try {
-    return known.ready ? await get(path) : fallback;
+    return hasNode(known) ? await get(path) : fallback;
   } catch (failure) {
     if (failure.code === "no-node") {
       return fallback;

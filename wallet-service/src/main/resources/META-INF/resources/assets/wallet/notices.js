@@ -1,5 +1,6 @@
 // The notices above every view that come from the wallet's status.
 import { fillList, say, setOptional, setText, timeText } from "./dom.js";
+import { hasNode } from "./network.js";
 
 /** Every start has a short recovery phase, which needs no notice. */
 const SHORT_RECOVERY_MILLIS = 3000;
@@ -16,16 +17,20 @@ const WAITS = {
   repayments: "waitsForRepayments",
 };
 
-export function showNotices({ ready, reconciliation, recovery, lastRestore, timeMillis }) {
+export function showNotices(status) {
+  const { obstacles = [], reconciliation, recovery, lastRestore, timeMillis } = status;
   const problem = reconciliation?.problem?.code;
   for (const notice of document.querySelectorAll("[data-problem-code]")) {
     notice.hidden = notice.dataset.problemCode !== problem;
   }
-  document.getElementById("notice-nodes").hidden = ready || ["other-ledger", "other-network"].includes(problem);
+  document.getElementById("notice-nodes").hidden = hasNode(status) || ["other-ledger", "other-network"].includes(problem);
+  for (const notice of document.querySelectorAll("[data-obstacle]")) {
+    notice.hidden = !obstacles.some(({ code }) => code === notice.dataset.obstacle);
+  }
   showStuckTransfers(reconciliation?.stuckTransfers ?? []);
 
   const age = (millis) => Number(timeMillis) - Number(millis);
-  const isRecovering = ready && recovery && age(recovery.sinceMillis) >= SHORT_RECOVERY_MILLIS;
+  const isRecovering = hasNode(status) && recovery && age(recovery.sinceMillis) >= SHORT_RECOVERY_MILLIS;
   setOptional(document.getElementById("notice-recovery"), isRecovering && recoveryText(recovery));
   const isRestored = lastRestore && age(lastRestore.lostUntilMillis) < RECENT_RESTORE_MILLIS;
   setOptional(document.getElementById("notice-restore"), isRestored && restoreText(lastRestore));

@@ -1,5 +1,7 @@
 package dev.rensa.wallet.api;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import io.micrometer.core.instrument.Metrics;
 import static io.restassured.RestAssured.given;
 import static io.restassured.RestAssured.when;
 import static org.hamcrest.Matchers.equalTo;
@@ -180,9 +182,13 @@ class KeysApiTest {
             problem(send("/wallets", "{\"label\":\"more\"}"), 423, "locked");
             problem(given().post("/wallets/" + id + "/accounts"), 423, "locked");
             when().get("/wallets/" + id).then().statusCode(200);
+            when().get("/status").then().body("ready", equalTo(false)).body("obstacles.code", hasItem("vault-locked"));
+            assertThat(lockedGauge()).isOne();
         } finally {
             post("/vault/unlock", "{}").statusCode(200).body("locked", equalTo(false));
         }
+        Rounds.await().until(() -> when().get("/status").path("ready"));
+        assertThat(lockedGauge()).isZero();
         problem(send("/wallets/" + id + "/transfers", payment), 422, "insufficient-funds");
         when().get("/audit").then().body("entries.action", hasItem("vault-unlocked"));
     }
@@ -237,5 +243,9 @@ class KeysApiTest {
         return given().header("Prefer", "names=distinct")
                 .contentType("application/json; charset=utf-8")
                 .body(body);
+    }
+
+    private static double lockedGauge() {
+        return Metrics.globalRegistry.get("rensa.wallet.obstacle").tag("code", "vault-locked").gauge().value();
     }
 }

@@ -77,7 +77,7 @@ class SystemdUnitsTest {
             assertThatThrownBy(() -> units.prepare(NODE)).hasMessageContaining("already running");
 
             service.destroyForcibly().onExit().join();
-            ProcessTable.print(test.home, test.terminal);
+            ProcessTable.print(test.home, test.terminal, false);
             assertThat(test.output()).containsPattern("node-1 has ended.*journalctl --unit bank-node-1");
         } finally {
             service.destroyForcibly();

@@ -1,5 +1,6 @@
 package dev.rensa.client.view;
 
+import java.util.List;
 import dev.rensa.client.json.JsonObject;
 import java.time.Instant;
 import java.util.Optional;
@@ -12,9 +13,25 @@ import java.util.OptionalLong;
  */
 public record ServiceStatus(JsonObject json) {
 
-    /** Whether it has its database and a node. */
+    /** Whether it could accept a transfer now. That needs its database, a node and an unlocked vault. */
     public boolean isReady() {
         return json.flag("ready");
+    }
+
+    /** Whether it accepts payments, and they become final. During a standstill it is ready, but cannot pay. */
+    public boolean canPay() {
+        // Wallets of 0.7 and earlier report no obstacles.
+        return isReady() && obstacles().isEmpty() && !json.has("standstill");
+    }
+
+    /** The codes of the reasons why it cannot pay, such as {@code vault-locked}. */
+    public List<String> obstacles() {
+        return json.has("obstacles") ? json.list("obstacles", each -> each.text("code")) : List.of();
+    }
+
+    /** Whether it has a usable node. */
+    public boolean hasNode() {
+        return json.has("obstacles") ? !obstacles().contains("no-node") : isReady();
     }
 
     /** The name of the network; empty until a node has answered. */

@@ -1,5 +1,6 @@
 package dev.rensa.wallet.api.admin;
 
+import io.quarkus.runtime.Startup;
 import dev.rensa.protocol.api.StalledTaskView;
 import dev.rensa.protocol.api.StatusView;
 import dev.rensa.service.database.DatabaseException;
@@ -30,7 +31,8 @@ import java.util.function.Supplier;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 
-/** The wallet at a glance. */
+/** The wallet at a glance. It is created at the start, because some of its parts then read the database. */
+@Startup
 @Path("/status")
 @Produces(MediaType.APPLICATION_JSON)
 @RunOnVirtualThread
@@ -49,6 +51,7 @@ public class StatusResource {
     private final Caller caller;
     private final Clock clock;
     private final Progress progress;
+    private final Obstacles obstacles;
 
     public StatusResource(
             Nodes nodes,
@@ -62,7 +65,9 @@ public class StatusResource {
             Clock clock,
             RecoveryPhase phase,
             Backups backups,
-            Progress progress) {
+            Progress progress,
+            Obstacles obstacles) {
+        this.obstacles = obstacles;
         this.progress = progress;
         this.backups = backups;
         this.phase = phase;
@@ -85,11 +90,12 @@ public class StatusResource {
     public StatusViews.WalletStatusView getStatus() {
         Optional<StatusView.LedgerView> ledger = nodes.ledger();
         boolean isLimited = caller.scope().isLimited();
+        List<Obstacle> present = obstacles.present();
         List<StalledTaskView> stalled = progress.stalled();
         StatusViews.ReconciliationView reconciliation = StatusViews.ReconciliationView.of(
                 tracker.reconciliation(), tracker.problem().orElse(null));
         return new StatusViews.WalletStatusView(
-                nodes.network().isPresent() && !nodes.usable().isEmpty(),
+                present.stream().noneMatch(Obstacle::refusesTransfers),
                 nodes.network().map(StatusResource::view).orElse(null),
                 nodes.health().stream().map(StatusResource::view).toList(),
                 isLimited ? 0 : writer.openCount(),
@@ -118,13 +124,14 @@ public class StatusResource {
                         .filter(_ -> !isLimited)
                         .map(StatusViews.LostPeriodView::of)
                         .orElse(null),
-                isLimited || stalled.isEmpty() ? null : stalled);
+                isLimited || stalled.isEmpty() ? null : stalled,
+                present.isEmpty() ? null : present.stream().map(StatusViews.ObstacleView::of).toList());
     }
 
     /** The status explains an outage of the database, so it must not wait for the database then. */
     private <T> Optional<T> unlessDatabaseFails(Supplier<Optional<T>> read) {
         try {
-            return progress.commonWait().isPresent()
+            return obstacles.has(Obstacle.DATABASE) || progress.commonWait().isPresent()
                             || writer.progress().stall().isPresent()
                     ? Optional.empty()
                     : read.get();

@@ -41,7 +41,16 @@ public final class StatusViews {
             @Nullable Boolean limited,
             @Nullable RecoveryPhaseView recovery,
             @Nullable LostPeriodView lastRestore,
-            @Nullable List<StalledTaskView> stalledTasks) {}
+            @Nullable List<StalledTaskView> stalledTasks,
+            @Nullable List<ObstacleView> obstacles) {}
+
+    /** One reason why the wallet cannot pay. */
+    public record ObstacleView(String code, String detail) {
+
+        static ObstacleView of(Obstacle obstacle) {
+            return new ObstacleView(obstacle.code(), obstacle.detail());
+        }
+    }
 
     /** What the recovery phase waits for. */
     public record RecoveryPhaseView(long sinceMillis, List<String> waitsFor, String detail) {

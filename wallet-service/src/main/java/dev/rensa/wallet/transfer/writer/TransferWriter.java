@@ -161,6 +161,11 @@ public final class TransferWriter implements AutoCloseable {
         return openCount;
     }
 
+    /** Whether so many transfers are open that each new one is refused. */
+    public boolean isFull() {
+        return openCount >= Funds.MAX_OPEN;
+    }
+
     /** Transfers accepted since the start. */
     public long acceptedCount() {
         return acceptedCount.sum();
