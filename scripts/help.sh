@@ -106,6 +106,7 @@ docs/operate/restore.md has the steps around a restore.
   import-N                    give the backup's blocks to the archive node in pod N
   wallet-restore              restore the newest backup into the stopped, empty wallet
 
+  --file NAME                 wallet-restore takes this file of the backup's folder instead of the newest
   --name NAME                 the beginning of the names of the release's objects (default rensa)
   --namespace NAME            goes to kubectl, as does --context NAME
   --check                     start nothing, and fail if the release lacks this Job or an earlier one is left

@@ -1,7 +1,7 @@
 # ./rensa job: runs one of the chart's Jobs for backup and restore, and shows its log.
 
 job_command() {
-    local task='' name=rensa check=no kubectl=(kubectl) job created manifest
+    local task='' name=rensa check=no file='' kubectl=(kubectl) job created manifest
     job_read_options "$@"
     command -v kubectl >/dev/null || fail "kubectl is missing. https://kubernetes.io/docs/tasks/tools explains how to install it."
     job=$name-${task%-agreed}
@@ -21,6 +21,10 @@ job_command() {
     fi
     manifest=$(job_manifest) && [ -n "$manifest" ] \
         || fail "The release has no Job $task. Check --name and --namespace, and the values in docs/operate/backup.md."
+    if [ -n "$file" ]; then
+        [[ $manifest == *'"/backup/wallet"'* ]] || fail "The release's Job does not restore /backup/wallet, so --file cannot change it."
+        manifest=${manifest%%'"/backup/wallet"'*}\"/backup/wallet/$file\"${manifest#*'"/backup/wallet"'}
+    fi
     [ "$check" = no ] || return 0
     printf '%s\n' "$manifest" | "${kubectl[@]}" create --filename - || fail "The Job could not be created. The reason is above."
     job_finish
@@ -31,6 +35,11 @@ job_read_options() {
         case $1 in
             --*=*) set -- "${1%%=*}" "${1#*=}" "${@:2}" && continue ;;
             --check) check=yes ;;
+            --file)
+                [[ ${2:-} =~ ^[A-Za-z0-9][A-Za-z0-9._\ \(\)-]*$ ]] || job_usage "--file needs the name of a file in the folder wallet of the backup's volume."
+                file=$2
+                shift
+                ;;
             --name | --namespace | -n | --context)
                 [ -n "${2:-}" ] || job_usage "$1 needs a value."
                 if [ "$1" = --name ]; then name=$2; else kubectl+=("$1" "$2"); fi
@@ -45,6 +54,7 @@ job_read_options() {
         shift
     done
     [ -n "$task" ] || job_usage "The name of the Job is missing."
+    [ -z "$file" ] || [ "$task" = wallet-restore ] || job_usage "Only wallet-restore takes --file."
 }
 
 job_usage() {

@@ -73,24 +73,6 @@ class WalletBackupTest {
         assertThat(form.get()).contains("\r\n\r\nsealed\r\n--", "\r\n\r\n" + PASSPHRASE + "\r\n--");
     }
 
-    @ParameterizedTest
-    @CsvSource({
-        "wallet-20270102T000000.000Z.download.backup",
-        "rensa-wallet-2027-01-02 (1).backup",
-        "wallet-20270102-120000.backup"
-    })
-    void shouldNotRestoreAnOlderFileOfAFolderThatHasADownload(String download) throws IOException {
-        Files.createFile(folder.resolve("wallet-20270101T000000.000Z.backup"));
-        Files.createFile(folder.resolve("wallet-20270101T010000.000Z.unlisted.backup"));
-        Files.createFile(folder.resolve("._metadata-of-macos.backup"));
-        Files.createFile(folder.resolve(download));
-
-        CliRun run = run("restore " + folder);
-
-        assertThat(run.status()).isEqualTo(2);
-        assertThat(run.err()).contains(download);
-    }
-
     private CliRun run(String command) {
         return CliRun.of(
                 "wallet " + command + " --passphrase-file -",

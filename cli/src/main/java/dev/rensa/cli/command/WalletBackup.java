@@ -23,14 +23,10 @@ import org.jspecify.annotations.Nullable;
 /** Backs up and restores a wallet service: that of {@code ./rensa up} with its program, and any other through its API. */
 final class WalletBackup {
 
-    /** The wallet's program ignores these names, because nothing proves that two downloads are of the same wallet. */
+    /** The wallet's program does not choose among these names, because nothing proves that two downloads are of the same wallet. */
     private static final DateTimeFormatter DOWNLOAD_NAME = DateTimeFormatter.ofPattern(
                     "'wallet-'uuuuMMdd'T'HHmmss.SSS'Z.download.backup'")
             .withZone(ZoneOffset.UTC);
-
-    /** The only names among which the wallet's program chooses the newest backup of a folder. */
-    private static final Pattern PROGRAM_NAME =
-            Pattern.compile("wallet-\\d{8}T\\d{6}\\.\\d{3}Z(\\.unlisted)?\\.backup");
 
     private static final int MIN_PASSPHRASE_LENGTH = 8;
     private static final int MAX_PASSPHRASE_BYTES = 8_192;
@@ -69,27 +65,19 @@ final class WalletBackup {
         }
     }
 
-    void restore(Path place) throws IOException {
+    /** Comes before the passphrase is read, which a person may have to type. */
+    static void requireReadable(Path place) {
         if (place.toString().isEmpty() || !Files.isReadable(place)) {
             throw CommandFailure.usage("The backup '" + place + "' does not exist, or you may not read it.");
         }
-        if (Files.isDirectory(place)) {
-            requireOneSeries(place);
-        }
+    }
+
+    void restore(Path place) throws IOException {
         try (var _ = terminal.progress("Restoring the wallet")) {
             if (session.isLocal()) {
                 session.localProgram().restore(place, passphrase);
             } else {
                 upload(place);
-            }
-        }
-    }
-
-    private static void requireOneSeries(Path folder) throws IOException {
-        for (Path file : DurableFiles.list(folder, "[!.]*.backup")) {
-            if (!PROGRAM_NAME.matcher(file.getFileName().toString()).matches()) {
-                throw CommandFailure.usage(file + " was downloaded or renamed, so it may be the newest backup or one of"
-                        + " another wallet. Name the file to restore instead of its folder.");
             }
         }
     }

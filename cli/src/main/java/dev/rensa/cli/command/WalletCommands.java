@@ -257,6 +257,7 @@ public final class WalletCommands {
                     Path passphraseFile,
             @Mixin WalletSession session)
             throws IOException {
+        WalletBackup.requireReadable(backup);
         new WalletBackup(passphraseFile, session).restore(backup);
     }
 }

@@ -1,5 +1,6 @@
 package dev.rensa.cli.local;
 
+import dev.rensa.cli.terminal.ExitStatus;
 import dev.rensa.cli.terminal.CommandFailure;
 import dev.rensa.cli.terminal.Terminal;
 import dev.rensa.client.json.JsonObject;
@@ -66,6 +67,9 @@ public final class WalletProgram {
                         send(passphrase, child);
                         lines.addAll(outputOf(child));
                     });
+            if (status == ExitStatus.USAGE.number()) {
+                throw CommandFailure.usage(String.join(" ", lines));
+            }
             if (status != 0) {
                 throw CommandFailure.refused("failed", "The " + arguments.getFirst() + " has failed:")
                         .listing(lines);

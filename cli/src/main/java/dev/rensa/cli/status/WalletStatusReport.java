@@ -1,5 +1,6 @@
 package dev.rensa.cli.status;
 
+import java.util.Set;
 import dev.rensa.cli.session.WalletSession;
 import dev.rensa.cli.terminal.CommandFailure;
 import dev.rensa.cli.terminal.ExitStatus;
@@ -53,7 +54,7 @@ public final class WalletStatusReport {
 
     /** Whether the wallet refuses all payments for a cause that no node's line shows. */
     public static boolean refusesPayments(ServiceStatus status) {
-        return !status.isReady() && status.hasNode();
+        return status.obstacles().stream().anyMatch(Set.of("database", "vault-locked", "too-many-open-transfers")::contains);
     }
 
     public static CommandFailure cannotPay(ServiceStatus status) {

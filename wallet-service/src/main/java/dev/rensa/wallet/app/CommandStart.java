@@ -53,6 +53,7 @@ final class CommandStart {
             System.exit(MISUSED);
             return;
         }
+        requireUnambiguous(given);
         command = given;
         System.getProperties().putIfAbsent("quarkus.log.level", "WARN");
         System.getProperties().putIfAbsent("quarkus.log.category.\"dev.rensa.audit\".level", "INFO");
@@ -70,6 +71,18 @@ final class CommandStart {
                     "quarkus.datasource.postgresql.jdbc.additional-jdbc-properties.targetServerType", "preferPrimary");
         }
         Quarkus.run(null, (_, failure) -> System.exit(report(failure)));
+    }
+
+    /** Runs before the start, which would create a database. */
+    private static void requireUnambiguous(WalletCommand given) {
+        try {
+            given.ambiguity().ifPresent(refusal -> {
+                System.err.println(Printable.line(refusal));
+                System.exit(MISUSED);
+            });
+        } catch (IOException e) {
+            System.exit(report(new End(FileErrors.describe(e))));
+        }
     }
 
     void runFirst(@Observes @Priority(Integer.MIN_VALUE) StartupEvent event, Instance<BackupCommands> commands) {

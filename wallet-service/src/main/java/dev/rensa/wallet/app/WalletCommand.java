@@ -1,5 +1,10 @@
 package dev.rensa.wallet.app;
 
+import dev.rensa.wallet.backup.BackupSeries;
+import java.util.stream.Collectors;
+import java.util.Optional;
+import java.nio.file.Files;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import picocli.CommandLine;
@@ -23,6 +28,7 @@ record WalletCommand(boolean restores, Path place, Path passphraseFile, int keep
                     Adds a backup to the folder, also while the wallet runs. --keep deletes all but the N newest.
           restore FILE|FOLDER --passphrase-file FILE
                     Restores a backup, or the newest of a folder, into an empty wallet that is stopped.
+                    A folder with downloaded or renamed backups is refused.
 
         The wallet's settings apply. Without a command the wallet is started.
         """;
@@ -57,6 +63,26 @@ record WalletCommand(boolean restores, Path place, Path passphraseFile, int keep
         }
         return new WalletCommand(
                 restores, Path.of(place), Path.of(given.matchedOptionValue(PASSPHRASE_FILE, "")), keep);
+    }
+
+    /** Why the folder of a restore has no certain newest backup. It lists the files, because a Job's volume is hard to see. */
+    Optional<String> ambiguity() throws IOException {
+        if (!restores || !Files.isDirectory(place)) {
+            return Optional.empty();
+        }
+        BackupSeries series = new BackupSeries(place);
+        List<Path> others = series.others();
+        if (others.isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of("Nothing was restored. " + place + " has downloaded or renamed backups, which may be the newest"
+                + " or of another wallet: " + others.stream().map(WalletCommand::name).collect(Collectors.joining(", ")) + "."
+                + series.newest().map(file -> " Its newest scheduled backup is " + name(file) + ".").orElse("")
+                + " Name the file instead of its folder; on Kubernetes with ./rensa job wallet-restore --file NAME.");
+    }
+
+    private static String name(Path file) {
+        return file.getFileName().toString();
     }
 
     private static CommandLine syntax(boolean restores) {

@@ -1,5 +1,6 @@
 package dev.rensa.wallet.app;
 
+import org.flywaydb.core.api.MigrationInfoService;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.service.database.DataDirectory;
 import dev.rensa.service.database.PatientMigration;
@@ -144,8 +145,18 @@ class WalletWiring {
                     "there is no wallet in " + config.dataDir().toAbsolutePath() + " (rensa.wallet.data-dir)");
         }
         Schema.requireNotNewer(schema, "the database is of a newer release: use the program of that release");
-        if (schema.info().pending().length > 0) {
-            throw new IllegalStateException("no wallet of this release has run on the database: start one first");
+        MigrationInfoService migrations = schema.info();
+        if (migrations.applied().length == 0) {
+            throw new IllegalStateException("no wallet has run on the database, so there is nothing to back up");
+        }
+        if (migrations.pending().length > 0) {
+            String copy = config.postgresql().enabled()
+                    ? "save the database with pg_dump"
+                    : "copy the folder " + config.dataDir().toAbsolutePath();
+            throw new IllegalStateException("the database is of an earlier release. Do not start this release yet: its"
+                    + " start converts the database for good. For a backup, start the earlier release, and download one"
+                    + " under Administration on its page. Or stop the wallet, " + copy + ", and keep the master secret or"
+                    + " passphrase with the copy. See docs/operate/upgrades.md#without-helm-upgrade");
         }
         return new WalletDatabase(schema.getConfiguration().getDataSource());
     }

@@ -1,5 +1,7 @@
 package dev.rensa.wallet.backup;
 
+import java.io.IOException;
+import java.io.InputStream;
 import dev.rensa.wallet.key.MasterSecret;
 import dev.rensa.wallet.key.VaultRecord;
 import dev.rensa.wallet.problem.WalletProblem;
@@ -171,5 +173,9 @@ final class BackupCipher {
         cipher.init(mode, key, new GCMParameterSpec(TAG * BITS_PER_BYTE, nonce));
         cipher.updateAAD(header);
         return cipher.doFinal(input, from, length);
+    }
+
+    static boolean hasMagic(InputStream file) throws IOException {
+        return Arrays.equals(file.readNBytes(MAGIC.length), MAGIC);
     }
 }

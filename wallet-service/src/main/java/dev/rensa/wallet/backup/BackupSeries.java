@@ -1,5 +1,6 @@
 package dev.rensa.wallet.backup;
 
+import java.util.ArrayList;
 import dev.rensa.host.AtomicFile;
 import dev.rensa.service.database.LockFile;
 import dev.rensa.service.secret.GitIgnore;
@@ -47,6 +48,33 @@ public final class BackupSeries {
 
     public Optional<Path> newest() throws IOException {
         return finished().reversed().stream().findFirst();
+    }
+
+    /**
+     * The backups in the folder that are not of this series: downloaded or renamed ones. Each may be the newest backup, or
+     * one of another wallet, so a folder with any of them has no certain newest backup.
+     */
+    public List<Path> others() throws IOException {
+        List<Path> others = new ArrayList<>();
+        try (Stream<Path> files = Files.list(folder)) {
+            for (Path file : files.filter(Files::isRegularFile).sorted().toList()) {
+                String name = file.getFileName().toString();
+                boolean isOwn = FINISHED.matcher(name).matches() || name.equals(UNFINISHED) || name.startsWith(".");
+                if (!isOwn && (name.endsWith(".backup") || beginsLikeABackup(file))) {
+                    others.add(file);
+                }
+            }
+        }
+        return others;
+    }
+
+    private static boolean beginsLikeABackup(Path file) throws IOException {
+        if (!Files.isReadable(file)) {
+            return false;
+        }
+        try (InputStream content = Files.newInputStream(file)) {
+            return BackupCipher.hasMagic(content);
+        }
     }
 
     /**

@@ -97,8 +97,8 @@ public final class WalletDatabase extends Database {
                 flyway,
                 FIRST_RELEASE,
                 "could not migrate the wallet's database; no data was lost. If another version of the wallet created it,"
-                        + " keep it and start that version to move the funds, or set " + fresh
-                        + " and import the mnemonics there",
+                        + " keep it and start that version. Or set " + fresh
+                        + " and restore a backup there: docs/operate/restore.md#restore-the-wallet",
                 UNCONVERTIBLE);
     }
 

@@ -38,6 +38,10 @@ class JobCommandTest {
         since=today job_command wallet-restore  | 1 | has restored nothing           | CREATED
         end=Failed job_command verify           | 1 | kubectl delete job             | DELETED
         logs=false job_command restore          | 1 | log could not be read          | DELETED
+        stored='["/backup/wallet"]' job_command wallet-restore --file a.backup | 0 | CREATED ["/backup/wallet/a.backup"] | failed
+        job_command wallet-restore --file a     | 1 | --file cannot change it        | CREATED
+        job_command wallet-restore --file ../a  | 1 | needs the name of a file       | CREATED
+        job_command restore --file a            | 1 | Only wallet-restore            | CREATED
         job_command restore --check; echo ready | 0 | ready                          | CREATED
         stored= job_command restore --check     | 1 | has no Job restore             | CREATED
         since=today job_command restore --check | 1 | still exists                   | DELETED
