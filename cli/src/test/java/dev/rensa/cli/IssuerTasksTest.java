@@ -20,6 +20,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -169,6 +170,36 @@ class IssuerTasksTest {
                 .contains("line 3: Line 2 has another name", "line 4: A spreadsheet has shortened", "line 5: ");
         assertThat(run("move-in pom.xml --asset POINT --yes --cards pom.xml")).contains("is no table of cards");
         assertThat(wallet.sent).extracting(ScriptedWallet.Sent::target).containsOnly(PREVIEW);
+    }
+
+    @Test
+    void shouldRefusePlaceholdersForCustomers() {
+        customers("7", "NULL", "－", "0", "0", "１.２Ｅ＋１１");
+
+        assertThat(run("move-in pom.xml --asset POINT --yes"))
+                .contains(
+                        "line 3: 'NULL' stands for",
+                        "line 4: '－' stands for",
+                        "line 6: Line 5 has",
+                        "line 7: A spreadsheet");
+        assertThat(wallet.sent).extracting(ScriptedWallet.Sent::target).containsOnly(PREVIEW);
+    }
+
+    @Test
+    void shouldPointOutCustomersWhoseNumbersLookAlike() {
+        wallet.on("GET /wallets?reference=９", "{'wallets':[" + CUSTOMER.formatted("９", "Jiro") + "]}");
+        customers("3001", "３００１", "１", "9", "c-5", "C-5", "042", "42", "8");
+
+        assertThat(run("move-in pom.xml --asset POINT --preview"))
+                .contains("wallets: 3001 and ３００１, １ and 1, 9 and ９, c-5 and C-5, 042 and 42.");
+    }
+
+    private void customers(String... references) {
+        List<String> lines = IntStream.range(0, references.length)
+                .mapToObj(
+                        index -> "{'line':%d,'recipient':'%s','quantity':'5'}".formatted(index + 2, references[index]))
+                .toList();
+        wallet.on(PREVIEW, "{'columns':[{'heading':'Stars','readAs':'balance'}],'lines':" + lines + "}");
     }
 
     @Test

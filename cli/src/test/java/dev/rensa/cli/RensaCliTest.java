@@ -247,7 +247,8 @@ class RensaCliTest {
     void shouldFailInEachFormOfTheStatusWhileTheWalletCannotPay(boolean ready, String code, String verdict) {
         wallet.on(
                 "GET /status",
-                "{'ready':%s,'openTransfers':0,'nodes':[],'obstacles':[{'code':'%s','detail':'Act.'}]}".formatted(ready, code));
+                "{'ready':%s,'openTransfers':0,'nodes':[],'obstacles':[{'code':'%s','detail':'Act.'}]}"
+                        .formatted(ready, code));
 
         Run plain = run("status");
 

@@ -60,7 +60,8 @@ class RepetitionTest {
 
         answer(second);
 
-        assertThat(List.of(run(PAY), run(CHARGE))).containsOnly(second.meaning() == WalletAnswer.Meaning.NOT_NOW ? 3 : 4);
+        assertThat(List.of(run(PAY), run(CHARGE)))
+                .containsOnly(second.meaning() == WalletAnswer.Meaning.NOT_NOW ? 3 : 4);
     }
 
     @Test

@@ -33,6 +33,7 @@ import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -92,6 +93,9 @@ public final class MoveInCommand {
 
     /** The wallets that exist so far, by their references. */
     private final Map<String, RensaWallet> wallets = new LinkedHashMap<>();
+
+    /** The references of other wallets that differ from a new customer's only in width. */
+    private final Set<String> similar = new LinkedHashSet<>();
 
     MoveInCommand() {}
 
@@ -171,6 +175,12 @@ public final class MoveInCommand {
                 CustomerReferences.requireNotEnrolled(wallet, reference, session);
                 wallets.put(reference, wallet);
             });
+            if (!wallets.containsKey(reference)) {
+                CustomerReferences.inOtherWidth(reference, session).ifPresent(similar::add);
+            }
+        } else if (reference.equals("0") && !wallets.containsKey(reference)) {
+            throw CommandFailure.usage("Line " + first.number() + " has the customer 0 too. A look-up gives 0 for an"
+                    + " empty cell, so these may be different people. Give each customer a number.");
         } else if (line.json().has("name") && !nameOf(line).equals(nameOf(first))) {
             throw CommandFailure.usage(
                     "Line " + first.number() + " has another name for the customer " + reference + ".");
@@ -230,6 +240,12 @@ public final class MoveInCommand {
                 .map(each -> each.getKey() + " (" + each.getValue().label() + ")")
                 .toList();
         PayoutTable.remark("Customers that have a wallet already", known).ifPresent(remarks::add);
+        Set<String> references = new LinkedHashSet<>(customers.keySet());
+        references.addAll(similar);
+        PayoutTable.remark(
+                        "Customers whose numbers look alike, but who get separate wallets",
+                        CustomerReferences.lookAlikes(references))
+                .ifPresent(remarks::add);
         if (permitsEnrollers && !known.isEmpty()) {
             remarks.add("Enrollers can then create cards that spend from these wallets too.");
         }

@@ -1,7 +1,5 @@
 package dev.rensa.cli.command;
 
-import dev.rensa.client.view.ServiceStatus;
-import java.util.Optional;
 import dev.rensa.cli.local.IsolationWarning;
 import dev.rensa.cli.local.NetworkHome;
 import dev.rensa.cli.local.ProcessTable;
@@ -9,7 +7,9 @@ import dev.rensa.cli.session.WalletSession;
 import dev.rensa.cli.status.Status;
 import dev.rensa.cli.status.WalletStatusReport;
 import dev.rensa.cli.terminal.Terminal;
+import dev.rensa.client.view.ServiceStatus;
 import java.io.IOException;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 

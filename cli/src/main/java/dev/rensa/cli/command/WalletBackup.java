@@ -1,6 +1,5 @@
 package dev.rensa.cli.command;
 
-import dev.rensa.cli.local.DurableFiles;
 import dev.rensa.cli.session.BackupCalls;
 import dev.rensa.cli.session.WalletSession;
 import dev.rensa.cli.terminal.CommandFailure;
@@ -17,7 +16,6 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.UUID;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Backs up and restores a wallet service: that of {@code ./rensa up} with its program, and any other through its API. */

@@ -1,7 +1,7 @@
 package dev.rensa.cli.local;
 
-import dev.rensa.cli.terminal.ExitStatus;
 import dev.rensa.cli.terminal.CommandFailure;
+import dev.rensa.cli.terminal.ExitStatus;
 import dev.rensa.cli.terminal.Terminal;
 import dev.rensa.client.json.JsonObject;
 import java.io.BufferedReader;

@@ -58,10 +58,12 @@ public final class OpenRequests {
         } catch (RuntimeException failure) {
             record(
                     switch (failure) {
-                        case RefusalException refusal -> wasOpen && !refusal.reason().followsKeyLookup();
+                        case RefusalException refusal ->
+                            wasOpen && !refusal.reason().followsKeyLookup();
                         case WalletUnavailableException _, IllegalArgumentException _ -> wasOpen;
                         case PaymentFailedException _, SaleFailedException _ -> false;
-                        case PayoutIncompleteException incomplete -> incomplete.payout().openLines() > 0;
+                        case PayoutIncompleteException incomplete ->
+                            incomplete.payout().openLines() > 0;
                         default -> true;
                     });
             throw failure;

@@ -1,6 +1,5 @@
 package dev.rensa.cli.status;
 
-import java.util.Set;
 import dev.rensa.cli.session.WalletSession;
 import dev.rensa.cli.terminal.CommandFailure;
 import dev.rensa.cli.terminal.ExitStatus;
@@ -12,6 +11,7 @@ import dev.rensa.protocol.api.standstill.StandstillView;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 
 /** Prints the state of a wallet service and of its nodes. */
 public final class WalletStatusReport {
@@ -42,7 +42,8 @@ public final class WalletStatusReport {
                                     .orElse(""));
         }
         String verdict = status.isReady() ? " answers, but cannot pay." : " is not ready.";
-        terminal.say("The wallet at " + session.rensa().connection().url() + (status.canPay() ? " is ready." : verdict));
+        terminal.say(
+                "The wallet at " + session.rensa().connection().url() + (status.canPay() ? " is ready." : verdict));
         terminal.say(table);
         printStandstills(status.json(), terminal);
         printNotices(status.json(), terminal);
@@ -54,7 +55,8 @@ public final class WalletStatusReport {
 
     /** Whether the wallet refuses all payments for a cause that no node's line shows. */
     public static boolean refusesPayments(ServiceStatus status) {
-        return status.obstacles().stream().anyMatch(Set.of("database", "vault-locked", "too-many-open-transfers")::contains);
+        return status.obstacles().stream()
+                .anyMatch(Set.of("database", "vault-locked", "too-many-open-transfers")::contains);
     }
 
     public static CommandFailure cannotPay(ServiceStatus status) {

@@ -1,8 +1,5 @@
 package dev.rensa.client;
 
-import org.junit.jupiter.params.provider.EnumSource;
-import org.junit.jupiter.params.ParameterizedTest;
-import dev.rensa.fixture.WalletAnswer;
 import static dev.rensa.client.ScriptedWallet.LOST;
 import static dev.rensa.client.ScriptedWallet.answer;
 import static dev.rensa.client.ScriptedWallet.payment;
@@ -26,6 +23,7 @@ import dev.rensa.client.request.Where;
 import dev.rensa.client.view.AccessKey;
 import dev.rensa.client.view.Payment;
 import dev.rensa.client.view.PaymentState;
+import dev.rensa.fixture.WalletAnswer;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Collections;
@@ -35,6 +33,8 @@ import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** What the library repeats, and what it tells about money when it gives up. */
 class SendingTest {

@@ -4,7 +4,6 @@ import dev.rensa.service.database.PrimaryWatch;
 import dev.rensa.service.progress.Dependency;
 import dev.rensa.service.progress.Progress;
 import dev.rensa.service.progress.Task;
-import dev.rensa.service.progress.Wait;
 import dev.rensa.wallet.store.WalletDatabase;
 import io.agroal.api.AgroalDataSource;
 import io.quarkus.agroal.DataSource;

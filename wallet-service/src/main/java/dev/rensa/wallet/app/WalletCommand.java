@@ -1,12 +1,12 @@
 package dev.rensa.wallet.app;
 
 import dev.rensa.wallet.backup.BackupSeries;
-import java.util.stream.Collectors;
-import java.util.Optional;
-import java.nio.file.Files;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
@@ -75,10 +75,14 @@ record WalletCommand(boolean restores, Path place, Path passphraseFile, int keep
         if (others.isEmpty()) {
             return Optional.empty();
         }
-        return Optional.of("Nothing was restored. " + place + " has downloaded or renamed backups, which may be the newest"
-                + " or of another wallet: " + others.stream().map(WalletCommand::name).collect(Collectors.joining(", ")) + "."
-                + series.newest().map(file -> " Its newest scheduled backup is " + name(file) + ".").orElse("")
-                + " Name the file instead of its folder; on Kubernetes with ./rensa job wallet-restore --file NAME.");
+        return Optional.of(
+                "Nothing was restored. " + place + " has downloaded or renamed backups, which may be the newest"
+                        + " or of another wallet: "
+                        + others.stream().map(WalletCommand::name).collect(Collectors.joining(", ")) + "."
+                        + series.newest()
+                                .map(file -> " Its newest scheduled backup is " + name(file) + ".")
+                                .orElse("")
+                        + " Name the file instead of its folder; on Kubernetes with ./rensa job wallet-restore --file NAME.");
     }
 
     private static String name(Path file) {

@@ -1,11 +1,10 @@
 package dev.rensa.wallet.app;
 
-import dev.rensa.wallet.api.admin.Obstacles;
-import dev.rensa.wallet.api.admin.Obstacle;
-import java.util.List;
 import dev.rensa.service.progress.Progress;
 import dev.rensa.service.progress.Task;
 import dev.rensa.service.progress.Wait;
+import dev.rensa.wallet.api.admin.Obstacle;
+import dev.rensa.wallet.api.admin.Obstacles;
 import dev.rensa.wallet.node.Nodes;
 import dev.rensa.wallet.transfer.recovery.RecoveryPhase;
 import dev.rensa.wallet.transfer.recovery.RecoveryWait;
@@ -13,6 +12,7 @@ import dev.rensa.wallet.transfer.tracking.Tracker;
 import dev.rensa.wallet.transfer.writer.TransferWriter;
 import jakarta.inject.Singleton;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import org.eclipse.microprofile.health.HealthCheck;
 import org.eclipse.microprofile.health.HealthCheckResponse;
@@ -87,7 +87,8 @@ final class WalletHealth {
         public HealthCheckResponse call() {
             int usable = nodes.usable().size();
             // The operator must reach a wallet that refuses the nodes' ledger, to read why and to decide.
-            boolean isUp = !obstacles.has(Obstacle.NO_NODE) || nodes.otherLedger().isPresent() || nodes.refusesGenesis();
+            boolean isUp =
+                    !obstacles.has(Obstacle.NO_NODE) || nodes.otherLedger().isPresent() || nodes.refusesGenesis();
             var response = HealthCheckResponse.named("nodes").status(isUp).withData("usable", usable);
             String reasons = nodes.reasons();
             return (reasons.isEmpty() ? response : response.withData("reasons", reasons)).build();
@@ -106,7 +107,8 @@ final class WalletHealth {
 
         @Override
         public HealthCheckResponse call() {
-            List<String> codes = obstacles.present().stream().map(Obstacle::code).toList();
+            List<String> codes =
+                    obstacles.present().stream().map(Obstacle::code).toList();
             var response = HealthCheckResponse.named("payments").up();
             return (codes.isEmpty() ? response : response.withData("obstacles", String.join(", ", codes))).build();
         }

@@ -1,8 +1,8 @@
 package dev.rensa.wallet.app;
 
-import dev.rensa.wallet.api.admin.Obstacles;
-import dev.rensa.wallet.api.admin.Obstacle;
 import dev.rensa.service.proof.Proofs;
+import dev.rensa.wallet.api.admin.Obstacle;
+import dev.rensa.wallet.api.admin.Obstacles;
 import dev.rensa.wallet.api.event.TransferStreams;
 import dev.rensa.wallet.node.NodeState;
 import dev.rensa.wallet.node.Nodes;

@@ -1,6 +1,5 @@
 package dev.rensa.wallet.app;
 
-import org.flywaydb.core.api.MigrationInfoService;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.service.database.DataDirectory;
 import dev.rensa.service.database.PatientMigration;
@@ -54,6 +53,7 @@ import java.util.concurrent.Executors;
 import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.flywaydb.core.Flyway;
+import org.flywaydb.core.api.MigrationInfoService;
 
 /** Creates the components that need settings. The others are beans with constructor injection. */
 @Singleton
@@ -155,7 +155,8 @@ class WalletWiring {
                     : "copy the folder " + config.dataDir().toAbsolutePath();
             throw new IllegalStateException("the database is of an earlier release. Do not start this release yet: its"
                     + " start converts the database for good. For a backup, start the earlier release, and download one"
-                    + " under Administration on its page. Or stop the wallet, " + copy + ", and keep the master secret or"
+                    + " under Administration on its page. Or stop the wallet, " + copy
+                    + ", and keep the master secret or"
                     + " passphrase with the copy. See docs/operate/upgrades.md#without-helm-upgrade");
         }
         return new WalletDatabase(schema.getConfiguration().getDataSource());

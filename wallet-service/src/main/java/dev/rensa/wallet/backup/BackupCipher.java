@@ -1,10 +1,10 @@
 package dev.rensa.wallet.backup;
 
-import java.io.IOException;
-import java.io.InputStream;
 import dev.rensa.wallet.key.MasterSecret;
 import dev.rensa.wallet.key.VaultRecord;
 import dev.rensa.wallet.problem.WalletProblem;
+import java.io.IOException;
+import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;

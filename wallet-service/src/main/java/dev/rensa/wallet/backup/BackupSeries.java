@@ -1,6 +1,5 @@
 package dev.rensa.wallet.backup;
 
-import java.util.ArrayList;
 import dev.rensa.host.AtomicFile;
 import dev.rensa.service.database.LockFile;
 import dev.rensa.service.secret.GitIgnore;
@@ -12,6 +11,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;

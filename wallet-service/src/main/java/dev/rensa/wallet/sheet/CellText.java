@@ -56,8 +56,8 @@ final class CellText {
             throw new SheetException(uncalculated(cell.getAddress().toString()));
         }
         if (cell.getType() == CellType.ERROR || (isFormula && cell.getText().matches("#[A-Z/0]+[!?]?"))) {
-            throw new SheetException(
-                    "the cell " + cell.getAddress() + " has no value: correct it and save the workbook again");
+            throw new SheetException("the cell " + cell.getAddress()
+                    + " has no value, but a spreadsheet's error: correct it and save the workbook again");
         }
         return cell.getValue() instanceof BigDecimal number ? number(cell, number) : unescaped(cell.getText());
     }

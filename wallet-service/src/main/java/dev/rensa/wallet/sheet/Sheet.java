@@ -29,6 +29,9 @@ public record Sheet(TableForm form, boolean pointIsDecimal, List<Column> columns
     /** The whole of cells that may be halves of one number with a decimal comma. */
     private static final Pattern DIGITS = Pattern.compile("[0-9]+");
 
+    /** Messages quote at most this many characters of a cell. */
+    private static final int MAX_QUOTED = 30;
+
     private static final Set<String> TOTALS =
             Set.of("total", "grand total", "subtotal", "sum", "合計", "総計", "小計", "集計", "計");
 
@@ -50,13 +53,13 @@ public record Sheet(TableForm form, boolean pointIsDecimal, List<Column> columns
      * @param line its first line in a text, or its row in a workbook, counted from 1
      * @param cells what stands in each named column, without white space around it; empty cells are left out
      * @param isTotal whether it has a word for the total in place of a recipient
-     * @param problem why the cells cannot be assigned to the columns, if so
+     * @param problem why the cells cannot be assigned to the columns, or which one has a spreadsheet's error
      */
     public record Row(
             long line,
             Map<String, String> cells,
             boolean isTotal,
-            @Nullable String problem) {}
+            @Nullable TableFault problem) {}
 
     /**
      * Reads a table.
@@ -87,7 +90,10 @@ public record Sheet(TableForm form, boolean pointIsDecimal, List<Column> columns
                 CSVRecord cells = records.next();
                 if (!cells.stream().allMatch(Sheet::isEmpty)) {
                     String problem = problemOf(cells, columns, form, head, table);
-                    rows.add(problem == null ? row(line, cells, columns) : new Row(line, Map.of(), false, problem));
+                    rows.add(
+                            problem == null
+                                    ? row(line, cells, columns)
+                                    : new Row(line, Map.of(), false, Kind.CELLS.fault(problem)));
                 }
             }
             // A person may write 25.000 for thousands. A program writes three decimals only for a unit that has them.
@@ -189,7 +195,26 @@ public record Sheet(TableForm form, boolean pointIsDecimal, List<Column> columns
         String recipient = cells.get(Columns.RECIPIENT);
         boolean isTotal = (recipient == null ? record.stream() : Stream.of(recipient))
                 .anyMatch(label -> TOTALS.contains(Columns.plain(label).replace(":", "")));
-        return new Row(line, Map.copyOf(cells), isTotal, null);
+        TableFault error = errorIn(record, columns);
+        return new Row(line, Map.copyOf(cells), isTotal && error == null, error);
+    }
+
+    /** An error in a column that nothing reads counts too, because the row's other cells may depend on it. */
+    private static @Nullable TableFault errorIn(CSVRecord record, List<Column> columns) {
+        for (int i = 0; i < Math.min(record.size(), columns.size()); i++) {
+            Column column = columns.get(i);
+            if (ErrorValues.isError(record.get(i), column.name.equals(Columns.RECIPIENT))) {
+                String error = record.get(i).strip();
+                String shown = error.substring(0, Math.min(error.length(), MAX_QUOTED));
+                return Kind.ERROR_VALUE
+                        .fault(
+                                "`" + shown
+                                        + "` is a spreadsheet's error: correct the formula, or widen the column, and save again",
+                                shown)
+                        .under(column.heading);
+            }
+        }
+        return null;
     }
 
     private static @Nullable String problemOf(

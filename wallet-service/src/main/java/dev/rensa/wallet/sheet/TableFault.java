@@ -16,6 +16,7 @@ public record TableFault(Kind kind, String message, List<String> values) {
         ROW_ABOVE_HEADINGS,
         QUOTES,
         CELLS,
+        ERROR_VALUE,
         NO_RECIPIENT,
         NO_AMOUNT,
         TWO_AMOUNTS,

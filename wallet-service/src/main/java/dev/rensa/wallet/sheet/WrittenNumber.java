@@ -21,8 +21,8 @@ public final class WrittenNumber {
     /** One separator followed by three digits means thousands or decimals, depending on the locale. */
     private static final Pattern EITHER = Pattern.compile("-?[1-9][0-9]{0,2}[.,][0-9]{3}");
 
-    /** Scientific notation, which spreadsheets use for long numbers in narrow columns. */
-    private static final Pattern SHORTENED = Pattern.compile("-?[0-9]+(?:[.,][0-9]+)?[eE][+-]?[0-9]+");
+    /** Scientific notation. Spreadsheets use it for tiny numbers, and shorten long numbers with it. */
+    private static final Pattern SCIENTIFIC = Pattern.compile("-?[0-9]+(?:[.,][0-9]+)?[eE][+-]?[0-9]{1,3}");
 
     /** Longest text that is looked at, in characters: 2⁶³ − 1 with eight decimals and its groups takes 35. */
     private static final int MAX_LENGTH = 60;
@@ -65,10 +65,23 @@ public final class WrittenNumber {
         if (GROUPED_BY_POINT.matcher(plain).matches()) {
             return plain.replace(".", "").replace(',', '.');
         }
-        String problem = SHORTENED.matcher(plain).matches()
-                ? "was shortened by a spreadsheet: show the column as whole numbers and save again"
-                : "is not a number such as " + (decimals == 0 ? "1234" : "1234.5");
-        throw Kind.WRONG_NUMBER.refusal("`" + text + "` " + problem, text);
+        if (SCIENTIFIC.matcher(plain).matches()) {
+            return scientific(text, plain);
+        }
+        throw Kind.WRONG_NUMBER.refusal(
+                "`" + text + "` is not a number such as " + (decimals == 0 ? "1234" : "1234.5"), text);
+    }
+
+    /** 1.50E+02 shows every digit before the point. 1.50E+03 does not, and may have been 1,504. */
+    private static String scientific(String text, String plain) {
+        BigDecimal number = new BigDecimal(plain.replace(',', '.'));
+        if (number.scale() < 0) {
+            throw Kind.WRONG_NUMBER.refusal(
+                    "`" + text
+                            + "` was shortened by a spreadsheet: show the column as whole numbers and save again",
+                    text);
+        }
+        return number.stripTrailingZeros().toPlainString();
     }
 
     private static SheetException ambiguous(String text, String plain, int decimals) {

@@ -11,6 +11,7 @@ const WORDS = {
   ROW_ABOVE_HEADINGS: "payoutAbove",
   QUOTES: "payoutQuotes",
   CELLS: "payoutCells",
+  ERROR_VALUE: "payoutErrorValue",
   NO_RECIPIENT: "payoutRecipientMissing",
   NO_AMOUNT: "payoutAmountMissing",
   TWO_AMOUNTS: "payoutTwoAmounts",

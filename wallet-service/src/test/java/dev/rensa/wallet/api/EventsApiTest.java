@@ -250,6 +250,16 @@ class EventsApiTest {
     }
 
     @Test
+    void shouldNameTheUnderscoreOfAHost() {
+        given().contentType(ContentType.JSON)
+                .body(Map.of("label", "x", "url", "http://my_app.localhost/"))
+                .post("/webhooks")
+                .then()
+                .statusCode(400)
+                .body("detail", containsString("underscore"));
+    }
+
+    @Test
     void shouldRefuseAHostThatTheOperatorDoesNotAllow() {
         for (String url : List.of("http://169.254.169.254/latest", "http://localhost/x")) {
             given().contentType(ContentType.JSON)

@@ -1,9 +1,8 @@
 package dev.rensa.wallet.api;
 
-import static org.assertj.core.api.Assertions.assertThat;
-import io.micrometer.core.instrument.Metrics;
 import static io.restassured.RestAssured.given;
 import static io.restassured.RestAssured.when;
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.hamcrest.Matchers.equalTo;
 import static org.hamcrest.Matchers.hasItem;
 import static org.hamcrest.Matchers.hasItems;
@@ -16,6 +15,7 @@ import dev.rensa.protocol.address.Address;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.wallet.fixture.FakeNetwork;
 import dev.rensa.wallet.fixture.Rounds;
+import io.micrometer.core.instrument.Metrics;
 import io.quarkus.test.common.QuarkusTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.http.ContentType;
@@ -246,6 +246,10 @@ class KeysApiTest {
     }
 
     private static double lockedGauge() {
-        return Metrics.globalRegistry.get("rensa.wallet.obstacle").tag("code", "vault-locked").gauge().value();
+        return Metrics.globalRegistry
+                .get("rensa.wallet.obstacle")
+                .tag("code", "vault-locked")
+                .gauge()
+                .value();
     }
 }

@@ -107,7 +107,11 @@ class PreferencesApiTest {
 
     @Test
     void shouldRefuseAPayoutWhoseQueryAndBodyNameTwoAccounts() {
-        keyed("two-accounts", "wait=1", "{\"account\":1,\"lines\":[" + PAYMENT + "]}", "/wallets/faucet/payouts?account=0")
+        keyed(
+                        "two-accounts",
+                        "wait=1",
+                        "{\"account\":1,\"lines\":[" + PAYMENT + "]}",
+                        "/wallets/faucet/payouts?account=0")
                 .statusCode(400)
                 .body("detail", containsString("differ in `account`"));
     }

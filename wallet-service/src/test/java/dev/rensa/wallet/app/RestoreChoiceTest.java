@@ -42,6 +42,7 @@ class RestoreChoiceTest {
     }
 
     private static Optional<String> ambiguity(String command, Path place) throws IOException {
-        return WalletCommand.of(List.of(command, place.toString(), "--passphrase-file", "p")).ambiguity();
+        return WalletCommand.of(List.of(command, place.toString(), "--passphrase-file", "p"))
+                .ambiguity();
     }
 }

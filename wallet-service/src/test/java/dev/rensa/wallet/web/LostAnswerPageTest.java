@@ -31,11 +31,6 @@ class LostAnswerPageTest extends PageTestBase {
 
     private static final Pattern PAYING = Pattern.compile("/(transfers|operations|payouts|faucet)(\\?.*)?$");
 
-    private static final Consumer<Route> LOSE_ANSWER = route -> {
-        Assertions.assertThat(route.fetch().status()).isEqualTo(202);
-        route.abort();
-    };
-
     private final List<String> keys = new ArrayList<>();
     private Consumer<Route> line = Route::resume;
     private Page page;
@@ -47,8 +42,10 @@ class LostAnswerPageTest extends PageTestBase {
         begin();
 
         paysOnce(payer, "/wallets/" + payer + "/send", () -> fillPayment("2"));
-        paysOnce(payer, "/wallets/" + payer + "/payouts", () -> page.getByLabel("Or paste a table")
-                .fill(payee + ";1"));
+        paysOnce(
+                payer,
+                "/wallets/" + payer + "/payouts",
+                () -> page.getByLabel("Or paste a table").fill(payee + ";1"));
     }
 
     @Test
@@ -99,7 +96,7 @@ class LostAnswerPageTest extends PageTestBase {
         begin();
         page.navigate("/#/wallets/" + payer + "/send");
 
-        changeAfter(LOSE_ANSWER);
+        changeAfter(LostAnswerPageTest::loseAnswer);
         assertThat(page.getByText("had already accepted your earlier request")).isVisible();
         Assertions.assertThat(amounts(payer)).containsExactly(200_000_000);
 
@@ -137,7 +134,8 @@ class LostAnswerPageTest extends PageTestBase {
         WalletSteps.fund(payer, chain);
         page = open("en", ColorScheme.LIGHT, DESKTOP);
         page.route(PAYING, route -> {
-            if (route.request().method().equals("POST") && !route.request().url().contains("/previews/")) {
+            if (route.request().method().equals("POST")
+                    && !route.request().url().contains("/previews/")) {
                 keys.add(route.request().headers().get("idempotency-key"));
                 line.accept(route);
             } else {
@@ -151,7 +149,7 @@ class LostAnswerPageTest extends PageTestBase {
         keys.clear();
         page.navigate("/#" + view);
         page.reload();
-        line = LOSE_ANSWER;
+        line = LostAnswerPageTest::loseAnswer;
         fill.run();
         confirm();
 
@@ -200,7 +198,13 @@ class LostAnswerPageTest extends PageTestBase {
     }
 
     private static List<Integer> amounts(String wallet) {
-        return when().get("/wallets/" + wallet + "/transfers?asset=all&limit=100").path("transfers.amount");
+        return when().get("/wallets/" + wallet + "/transfers?asset=all&limit=100")
+                .path("transfers.amount");
+    }
+
+    private static void loseAnswer(Route route) {
+        Assertions.assertThat(route.fetch().status()).isEqualTo(202);
+        route.abort();
     }
 
     static Consumer<Route> answering(WalletAnswer answer) {

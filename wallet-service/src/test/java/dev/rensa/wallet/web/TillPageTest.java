@@ -1,8 +1,5 @@
 package dev.rensa.wallet.web;
 
-import org.junit.jupiter.api.Tag;
-import com.microsoft.playwright.Request;
-import dev.rensa.fixture.WalletAnswer;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static dev.rensa.wallet.fixture.AssetSteps.carryOut;
 import static dev.rensa.wallet.fixture.AssetSteps.move;
@@ -14,9 +11,11 @@ import static org.hamcrest.Matchers.notNullValue;
 
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
+import com.microsoft.playwright.Request;
 import com.microsoft.playwright.Route;
 import com.microsoft.playwright.options.AriaRole;
 import com.microsoft.playwright.options.ColorScheme;
+import dev.rensa.fixture.WalletAnswer;
 import dev.rensa.protocol.address.Address;
 import dev.rensa.protocol.money.Amount;
 import dev.rensa.wallet.fixture.AssetSteps;
@@ -41,6 +40,7 @@ import java.util.regex.Pattern;
 import org.assertj.core.api.Assertions;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A shop's day at the till, with the connection cut at each step of a sale. */

@@ -105,7 +105,8 @@ final class FailedAttempt extends Exception {
         if (status >= 500 || status == 408) {
             return new FailedAttempt(message, null, code, !UNCHANGED.contains(code), true, pause);
         }
-        // An answer without a code is a proxy's, which can also refuse the wallet's response. Only 407 precedes the call.
+        // An answer without a code is a proxy's, which can also refuse the wallet's response. Only 407 precedes the
+        // call.
         boolean uncertain = code.isEmpty() && status != 407;
         // Other codes with 429 are quotas for an hour or a day.
         if (status == 429 && (code.isEmpty() || code.equals("too-many-requests"))) {

@@ -1,8 +1,8 @@
 package dev.rensa.client.view;
 
-import java.util.List;
 import dev.rensa.client.json.JsonObject;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 

@@ -47,7 +47,8 @@ public final class Obstacles {
             case NO_NODE -> nodes.network().isEmpty() || nodes.usable().isEmpty();
             case VAULT_LOCKED -> vault.isLocked();
             case TOO_MANY_OPEN_TRANSFERS -> writer.isFull();
-            case CANNOT_WRITE -> reports(TrackingProblem.CANNOT_WRITE) && databaseTrouble().isEmpty();
+            case CANNOT_WRITE ->
+                reports(TrackingProblem.CANNOT_WRITE) && databaseTrouble().isEmpty();
             case RECOVERY_STUCK -> reports(TrackingProblem.RECOVERY_STUCK);
             case STANDSTILL -> NodeHealth.standstillOf(nodes.health()).isPresent();
         };
@@ -59,7 +60,8 @@ public final class Obstacles {
         return databaseCheck
                 .failure()
                 .or(databaseCheck::stall)
-                .or(() -> writer.progress().blockage().filter(_ -> !nodes.usable().isEmpty()));
+                .or(() ->
+                        writer.progress().blockage().filter(_ -> !nodes.usable().isEmpty()));
     }
 
     private boolean reports(TrackingProblem problem) {

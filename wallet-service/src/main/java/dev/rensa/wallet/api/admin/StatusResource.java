@@ -1,6 +1,5 @@
 package dev.rensa.wallet.api.admin;
 
-import io.quarkus.runtime.Startup;
 import dev.rensa.protocol.api.StalledTaskView;
 import dev.rensa.protocol.api.StatusView;
 import dev.rensa.service.database.DatabaseException;
@@ -17,6 +16,7 @@ import dev.rensa.wallet.transfer.recovery.RecoveryNeeds;
 import dev.rensa.wallet.transfer.recovery.RecoveryPhase;
 import dev.rensa.wallet.transfer.tracking.Tracker;
 import dev.rensa.wallet.transfer.writer.TransferWriter;
+import io.quarkus.runtime.Startup;
 import io.quarkus.vertx.http.Compressed;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.annotation.security.RolesAllowed;
@@ -125,13 +125,16 @@ public class StatusResource {
                         .map(StatusViews.LostPeriodView::of)
                         .orElse(null),
                 isLimited || stalled.isEmpty() ? null : stalled,
-                present.isEmpty() ? null : present.stream().map(StatusViews.ObstacleView::of).toList());
+                present.isEmpty()
+                        ? null
+                        : present.stream().map(StatusViews.ObstacleView::of).toList());
     }
 
     /** The status explains an outage of the database, so it must not wait for the database then. */
     private <T> Optional<T> unlessDatabaseFails(Supplier<Optional<T>> read) {
         try {
-            return obstacles.has(Obstacle.DATABASE) || progress.commonWait().isPresent()
+            return obstacles.has(Obstacle.DATABASE)
+                            || progress.commonWait().isPresent()
                             || writer.progress().stall().isPresent()
                     ? Optional.empty()
                     : read.get();

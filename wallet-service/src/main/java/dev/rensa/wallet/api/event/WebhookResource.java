@@ -247,6 +247,13 @@ public class WebhookResource {
         try {
             URI url = new URI(text == null ? "" : text);
             boolean isWeb = "http".equals(url.getScheme()) || "https".equals(url.getScheme());
+            if (isWeb
+                    && url.getHost() == null
+                    && String.valueOf(url.getAuthority()).contains("_")) {
+                throw ProblemException.malformed(
+                        "the host of `url` has an underscore, which a host name must not have:"
+                                + " give the receiver a name with hyphens, such as a network alias in Docker Compose, or use its IP address");
+            }
             if (!isWeb
                     || url.getHost() == null
                     || url.getUserInfo() != null

@@ -159,7 +159,7 @@ public final class PayoutReader {
 
     static Line line(Sheet sheet, Sheet.Row row) {
         if (row.problem() != null) {
-            return Line.wrong(row.line(), Kind.CELLS.fault(row.problem()));
+            return Line.wrong(row.line(), row.problem());
         }
         try {
             return new Line(transfer(sheet, row), row.line(), null);

@@ -159,9 +159,7 @@ public class PayoutResource {
                             + "or urgency");
         }
         Integer payer = either(
-                "account",
-                account,
-                RequestReader.isGiven(body.account()) ? RequestReader.index(body.account()) : null);
+                "account", account, RequestReader.isGiven(body.account()) ? RequestReader.index(body.account()) : null);
         return accept(
                 lookup.wallet(id),
                 key,

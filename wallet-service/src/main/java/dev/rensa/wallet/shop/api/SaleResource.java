@@ -1,6 +1,5 @@
 package dev.rensa.wallet.shop.api;
 
-import dev.rensa.service.http.IgnoredKey;
 import static dev.rensa.wallet.transfer.recovery.RecoveryNeed.COMPLETE_HISTORY;
 import static dev.rensa.wallet.transfer.recovery.RecoveryNeed.EVERYTHING;
 import static dev.rensa.wallet.transfer.recovery.RecoveryNeed.NEXT_NONCE;
@@ -13,6 +12,7 @@ import dev.rensa.protocol.asset.AssetDefinition;
 import dev.rensa.protocol.asset.Day;
 import dev.rensa.protocol.receipt.ReceiptDocument;
 import dev.rensa.protocol.verdict.RejectionReason;
+import dev.rensa.service.http.IgnoredKey;
 import dev.rensa.service.http.ProblemException;
 import dev.rensa.wallet.api.asset.OperationReader;
 import dev.rensa.wallet.api.common.RequestReader;

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvFileSource;
@@ -180,6 +181,45 @@ class PayoutPreviewTest {
                         .problem())
                 .contains("one number or two cells");
         assertThatThrownBy(() -> TablePreview.of(new byte[] {-119}, null, form)).hasMessageContaining("--charset");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"#N/A", "#REF!", "#DIV/0!", "#NAME?", "＃Ｎ／Ａ", " #NV ", "#¡VALOR!", "#スピル!", "Err:502", "#####"})
+    void shouldRefuseASpreadsheetsErrorInEveryColumn(String error) {
+        String table =
+                "member;points;name;note;rank\n%1$s;1;a;b;c\n2;%1$s;a;b;c\n3;1;%1$s;b;c\n4;1;a;%1$s;c\n5;1;a;b;%1$s".formatted(error);
+
+        assertThat(preview(table, customers(Map.of())).lines())
+                .allSatisfy(
+                        line -> assertThat(line.problem()).contains("`" + error.strip() + "` is a spreadsheet's error"))
+                .map(line -> line.line() + " " + String.valueOf(line.problem()).split("`", -1)[1])
+                .containsExactly("2 member", "3 points", "4 name", "5 note", "6 rank");
+    }
+
+    @Test
+    void shouldTakeAnUnknownErrorOnlyInPlaceOfARecipient() {
+        assertThat(preview("recipient;coins;memo\n#HIBA!;1;\n#1001;1;#THANKS!\n#A7;1;#4711"))
+                .map(PreviewLine::quantity)
+                .containsExactly(null, "1", "1");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        2E+00       | 2
+        1.50E+02    | 150
+        1,5E+00     | 1.5
+        1.234E+03   | 1234
+        1E-08       | 0.00000001
+        2.5e-05 RNS | 0.000025
+        1E-09       |
+        1.50E+03    |
+        1.23457E+11 |
+        1E+999      |
+        -2E+00      |
+        """)
+    void shouldReadAnExponentOnlyIfItHidesNoDigit(String cell, @Nullable String coins) {
+        assertThat(preview("recipient;coins\na;" + cell).getFirst().quantity()).isEqualTo(coins);
     }
 
     private static List<PreviewLine> preview(String table) {
