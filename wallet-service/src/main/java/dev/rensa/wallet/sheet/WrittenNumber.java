@@ -77,8 +77,7 @@ public final class WrittenNumber {
         BigDecimal number = new BigDecimal(plain.replace(',', '.'));
         if (number.scale() < 0) {
             throw Kind.WRONG_NUMBER.refusal(
-                    "`" + text
-                            + "` was shortened by a spreadsheet: show the column as whole numbers and save again",
+                    "`" + text + "` was shortened by a spreadsheet: show the column as whole numbers and save again",
                     text);
         }
         return number.stripTrailingZeros().toPlainString();

@@ -144,7 +144,12 @@ public class PayoutResource {
     public Response createPayout(
             @PathParam("id") String id,
             @HeaderParam(WalletInputs.IDEMPOTENCY_KEY) @RequestKey @NotNull(message = KEY_MISSING) String key,
-            @QueryParam("account") @AccountIndex @Nullable Integer account,
+            // The default is only described, so that a given 0 can contradict the body.
+            @QueryParam("account")
+                    @AccountIndex
+                    @Schema(description = "Index of an account", defaultValue = "0")
+                    @Nullable
+                    Integer account,
             @QueryParam("asset") @NodeParameters.AssetName @Nullable String asset,
             @QueryParam("kind") @PayoutKind @Nullable String kind,
             @QueryParam("lastDay") @IssueLastDay @Nullable String lastDay,
@@ -187,7 +192,7 @@ public class PayoutResource {
     public Response createPayoutFromTable(
             @PathParam("id") String id,
             @HeaderParam(WalletInputs.IDEMPOTENCY_KEY) @RequestKey @NotNull(message = KEY_MISSING) String key,
-            @QueryParam("account") @AccountIndex @Nullable Integer account,
+            @QueryParam("account") @DefaultValue("0") @AccountIndex int account,
             @QueryParam("asset") @NodeParameters.AssetName @Nullable String asset,
             @QueryParam("kind") @PayoutKind @Nullable String kind,
             @QueryParam("lastDay") @IssueLastDay @Nullable String lastDay,
@@ -200,7 +205,7 @@ public class PayoutResource {
         return accept(
                 wallet,
                 key,
-                Objects.requireNonNullElse(account, 0),
+                account,
                 terms,
                 terms.map(it -> PayoutReader.table(body, charset, it.definition()))
                         .orElseGet(() -> PayoutReader.table(
@@ -216,7 +221,7 @@ public class PayoutResource {
     public Response createFromWorkbook(
             @PathParam("id") String id,
             @HeaderParam(WalletInputs.IDEMPOTENCY_KEY) @RequestKey @NotNull(message = KEY_MISSING) String key,
-            @QueryParam("account") @AccountIndex @Nullable Integer account,
+            @QueryParam("account") @DefaultValue("0") @AccountIndex int account,
             @QueryParam("asset") @NodeParameters.AssetName @Nullable String asset,
             @QueryParam("kind") @PayoutKind @Nullable String kind,
             @QueryParam("lastDay") @IssueLastDay @Nullable String lastDay,

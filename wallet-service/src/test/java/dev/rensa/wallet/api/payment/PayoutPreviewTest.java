@@ -188,7 +188,8 @@ class PayoutPreviewTest {
             strings = {"#N/A", "#REF!", "#DIV/0!", "#NAME?", "＃Ｎ／Ａ", " #NV ", "#¡VALOR!", "#スピル!", "Err:502", "#####"})
     void shouldRefuseASpreadsheetsErrorInEveryColumn(String error) {
         String table =
-                "member;points;name;note;rank\n%1$s;1;a;b;c\n2;%1$s;a;b;c\n3;1;%1$s;b;c\n4;1;a;%1$s;c\n5;1;a;b;%1$s".formatted(error);
+                "member;points;name;note;rank\n%1$s;1;a;b;c\n2;%1$s;a;b;c\n3;1;%1$s;b;c\n4;1;a;%1$s;c\n5;1;a;b;%1$s"
+                        .formatted(error);
 
         assertThat(preview(table, customers(Map.of())).lines())
                 .allSatisfy(
