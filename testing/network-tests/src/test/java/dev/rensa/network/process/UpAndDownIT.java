@@ -3,11 +3,14 @@ package dev.rensa.network.process;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.rensa.cli.rest.JsonClient;
 import dev.rensa.network.cluster.LocalPorts;
 import dev.rensa.network.cluster.RensaScript;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -96,6 +99,18 @@ class UpAndDownIT {
         assertThat(up.output()).contains("wallet     is healthy").doesNotContain("JAVA_TOOL_OPTIONS");
         assertThat(home.resolve("log/wallet.log")).content().contains("Using G1");
         assertThat(withG1.run("status").succeeded()).isTrue();
+    }
+
+    @Test
+    void shouldNotCallAWalletWithALockedVaultHealthy() {
+        assertThat(rensa.run(UP).succeeded()).isTrue();
+        var _ = new JsonClient(URI.create("http://127.0.0.1:" + WALLET_PORT))
+                .call("POST", "/vault/lock", JsonNode.class);
+
+        var status = rensa.run("status");
+
+        assertThat(status.output()).containsPattern("wallet .* cannot pay").contains("[vault-locked]");
+        assertThat(status.exitCode()).isEqualTo(3);
     }
 
     private void requireLocksToShowTheServices() throws IOException {

@@ -20,6 +20,7 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -56,6 +57,34 @@ class ReleasedDataIT {
             pay(network.nodes().getFirst(), wallet, expected.path("wallets"));
             awaitIndex(explorer, expected.at("/explorer/height").asLong() + 1);
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = "41891b9b")
+    void shouldNeitherConvertTheDatabaseForABackupNorRestoreAnAmbiguousFolder(ReleasedData released)
+            throws IOException {
+        released.extract(home);
+        byte[] database = Files.readAllBytes(home.resolve("wallet/wallet.db"));
+        String passphrase =
+                Files.writeString(home.resolve("passphrase"), PASSPHRASE).toString();
+        Path folder = Files.createDirectory(home.resolve("backups"));
+        for (String name : List.of("wallet-20270101T000000.000Z.backup", "download.backup")) {
+            Files.write(folder.resolve(name), released.bytes("wallet.backup"));
+        }
+        Path log = home.resolve("command.log");
+        try (LocalNetwork network = new LocalNetwork(home, 1, DevelopmentGenesis.get(), NODE);
+                LocalWallet wallet = new LocalWallet(network, "wallet", Map.of())) {
+            assertThat(wallet.command(log, "backup", folder.toString(), "--passphrase-file", passphrase)
+                            .awaitEnd(BOUND))
+                    .isEqualTo(1);
+            assertThat(log).content().contains("converts the database for good", "copy the folder");
+
+            assertThat(wallet.command(log, "restore", folder.toString(), "--passphrase-file", passphrase)
+                            .awaitEnd(BOUND))
+                    .isEqualTo(2);
+            assertThat(log).content().contains("Nothing was restored", "download.backup");
+        }
+        assertThat(home.resolve("wallet/wallet.db")).hasBinaryContent(database);
     }
 
     @ParameterizedTest
