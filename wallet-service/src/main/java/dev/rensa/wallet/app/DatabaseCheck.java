@@ -4,7 +4,6 @@ import dev.rensa.service.database.PrimaryWatch;
 import dev.rensa.service.progress.Dependency;
 import dev.rensa.service.progress.Progress;
 import dev.rensa.service.progress.Task;
-import dev.rensa.service.progress.Wait;
 import dev.rensa.wallet.store.WalletDatabase;
 import io.agroal.api.AgroalDataSource;
 import io.quarkus.agroal.DataSource;
@@ -54,10 +53,5 @@ class DatabaseCheck {
         if (server.isEmpty()) {
             task.run(() -> file.get().trouble().ifPresent(why -> task.waitsFor(Dependency.DATABASE, why)));
         }
-    }
-
-    /** Why the database takes no writes, if it does not. */
-    Optional<Wait> trouble() {
-        return task.failure().or(task::stall);
     }
 }

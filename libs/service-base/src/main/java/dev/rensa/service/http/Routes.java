@@ -11,6 +11,7 @@ import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.HeaderParam;
 import jakarta.ws.rs.HttpMethod;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
@@ -153,7 +154,15 @@ public class Routes {
                                 .map(types -> List.of(types.value()))
                                 .orElse(List.of()),
                         query(method),
-                        method.isAnnotationPresent(Administrative.class)));
+                        method.isAnnotationPresent(Administrative.class),
+                        readsKey(method)));
+    }
+
+    private static boolean readsKey(Method method) {
+        return method.isAnnotationPresent(IgnoredKey.ReportedByRoute.class)
+                || Stream.of(method.getParameters())
+                        .flatMap(parameter -> Stream.ofNullable(parameter.getAnnotation(HeaderParam.class)))
+                        .anyMatch(header -> header.value().equals(IgnoredKey.NAME));
     }
 
     private static String template(Method method) {

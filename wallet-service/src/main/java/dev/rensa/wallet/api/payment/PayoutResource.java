@@ -144,7 +144,12 @@ public class PayoutResource {
     public Response createPayout(
             @PathParam("id") String id,
             @HeaderParam(WalletInputs.IDEMPOTENCY_KEY) @RequestKey @NotNull(message = KEY_MISSING) String key,
-            @QueryParam("account") @DefaultValue("0") @AccountIndex int account,
+            // The default is only described, so that a given 0 can contradict the body.
+            @QueryParam("account")
+                    @AccountIndex
+                    @Schema(description = "Index of an account", defaultValue = "0")
+                    @Nullable
+                    Integer account,
             @QueryParam("asset") @NodeParameters.AssetName @Nullable String asset,
             @QueryParam("kind") @PayoutKind @Nullable String kind,
             @QueryParam("lastDay") @IssueLastDay @Nullable String lastDay,
@@ -158,11 +163,8 @@ public class PayoutResource {
                     "each line must be an object with recipient, amount or coins, and optionally memo, fee "
                             + "or urgency");
         }
-        // Generated clients send the default 0 unasked, so it does not contradict the body.
         Integer payer = either(
-                "account",
-                account == 0 ? null : account,
-                RequestReader.isGiven(body.account()) ? RequestReader.index(body.account()) : null);
+                "account", account, RequestReader.isGiven(body.account()) ? RequestReader.index(body.account()) : null);
         return accept(
                 lookup.wallet(id),
                 key,
