@@ -49,9 +49,9 @@ final class OldReceived {
                 orphaned.add(Sql.values(orphanings, payment.network(), payment.id()));
             }
         }
-        ReceivedRows.insert(sql, received);
+        ReceivedRows.insert(sql, FrozenRowWriter.INSTANCE, received);
         sql.batch("UPDATE received SET orphanings = ?" + ReceivedRows.BY_ID + " = ?", orphaned, row -> row);
-        EventLog.insert(sql, events);
+        EventLog.insert(sql, FrozenRowWriter.INSTANCE, events);
     }
 
     static ReceivedStep step(OldRow event, int earlierOrphanings) {

@@ -59,8 +59,8 @@ final class OldTransfers {
                 formerKeys.add(transfer.id());
             }
         }
-        TransferRows.insert(sql, transfers, formerKeys);
-        EventLog.insert(sql, events);
+        TransferRows.insert(sql, FrozenRowWriter.INSTANCE, transfers, formerKeys);
+        EventLog.insert(sql, FrozenRowWriter.INSTANCE, events);
         writeNumbers(
                 sql,
                 payments,

@@ -7,6 +7,8 @@
 /// rows.
 /// 4. Migration 90 builds the indexes. The wallet serves no request before that.
 ///
+/// Later migrations run after step 4, so `FrozenRowWriter` writes only the columns that migration 89 has.
+///
 /// A restore imports an old backup into the renamed tables, and runs step 3 within its own transaction.
 @NullMarked
 package dev.rensa.wallet.store.conversion;

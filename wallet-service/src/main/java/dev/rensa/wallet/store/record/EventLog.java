@@ -35,6 +35,8 @@ public final class EventLog {
     private static final int ID_BYTES = 16;
     private static final int EXPECTED_ENTRY_BYTES = 64;
 
+    private static final RowWriter.Insert INSERT = RowWriter.Insert.into("event_log", "first_seq, last_seq, entries");
+
     private EventLog() {}
 
     /**
@@ -58,15 +60,15 @@ public final class EventLog {
             for (LogEntry entry : entries) {
                 numbered.put(number++, entry);
             }
-            insert(sql, numbered);
+            insert(sql, RowWriter.CURRENT, numbered);
         }
     }
 
     /** Stores entries that have their numbers. Other rows may have the numbers between them. */
-    public static void insert(Sql sql, NavigableMap<Long, LogEntry> entries) throws SQLException {
+    public static void insert(Sql sql, RowWriter writer, NavigableMap<Long, LogEntry> entries) throws SQLException {
         List<Long> starts =
                 entries.keySet().stream().map(EventLog::spanStart).distinct().toList();
-        sql.batch(Sql.insert("event_log", "first_seq, last_seq, entries"), starts, start -> {
+        writer.insert(sql, INSERT, starts, start -> {
             SortedMap<Long, LogEntry> row = entries.subMap(start, start + SPAN);
             return Sql.values(row.firstKey(), row.lastKey(), encode(row));
         });

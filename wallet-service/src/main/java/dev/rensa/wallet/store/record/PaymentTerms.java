@@ -99,8 +99,12 @@ final class PaymentTerms {
         return rows;
     }
 
-    static void insertFurther(Sql sql, String table, List<List<@Nullable Object>> rows) throws SQLException {
-        sql.batch(Sql.insert(table + "_term", "term, payment") + " ON CONFLICT DO NOTHING", rows, row -> row);
+    static void insertFurther(Sql sql, RowWriter writer, String table, List<List<@Nullable Object>> rows)
+            throws SQLException {
+        if (!rows.isEmpty()) {
+            writer.insert(
+                    sql, RowWriter.Insert.into(table + "_term", "term, payment").unlessPresent(), rows, row -> row);
+        }
     }
 
     /** The dictionary for the compressed column of a new row. */

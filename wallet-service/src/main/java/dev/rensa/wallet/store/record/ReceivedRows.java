@@ -29,16 +29,20 @@ public final class ReceivedRows {
     /** Takes a network, and needs a comparison for the id. The sum keeps the planner from the indexes of heights. */
     public static final String BY_ID = " WHERE network + 0 = " + NetworkNumbers.OF_HASH + " AND id";
 
-    private static final String INSERT = Sql.insert("received", COLUMNS + ", network");
+    private static final RowWriter.Insert INSERT = RowWriter.Insert.into("received", COLUMNS + ", network");
 
     private ReceivedRows() {}
 
     /** Inserts payments that have never lost their block. */
     public static void insert(Sql sql, List<ReceivedPayment> payments) throws SQLException {
+        insert(sql, RowWriter.CURRENT, payments);
+    }
+
+    public static void insert(Sql sql, RowWriter writer, List<ReceivedPayment> payments) throws SQLException {
         Map<BlockHash, Long> networks =
                 NetworkNumbers.assign(sql, payments.stream().map(ReceivedPayment::network));
         List<List<@Nullable Object>> furtherTerms = new ArrayList<>();
-        sql.batch(INSERT, payments, payment -> {
+        writer.insert(sql, INSERT, payments, payment -> {
             PaymentTerms terms = new PaymentTerms(payment);
             furtherTerms.addAll(terms.further(payment.id().toBytes()));
             ReceivedAssets assets = payment.assets();
@@ -58,7 +62,7 @@ public final class ReceivedRows {
                     ReceivedStep.of(payment, 0).values(),
                     networks.get(payment.network()));
         });
-        PaymentTerms.insertFurther(sql, "received", furtherTerms);
+        PaymentTerms.insertFurther(sql, writer, "received", furtherTerms);
     }
 
     public static ReceivedPayment read(ResultSet row) throws SQLException {

@@ -52,7 +52,7 @@ public final class TransferRows {
     /** The condition of the index {@code sent_unpaid}. */
     public static final String UNPAID = "(state = 'failed' OR state = 'replaced' OR state = 'expired')";
 
-    private static final String INSERT = Sql.insert(
+    private static final RowWriter.Insert INSERT = RowWriter.Insert.into(
             "sent",
             String.join(
                     ", ",
@@ -79,15 +79,16 @@ public final class TransferRows {
     }
 
     public static void insert(Sql sql, List<StoredTransfer> transfers) throws SQLException {
-        insert(sql, transfers, Set.of());
+        insert(sql, RowWriter.CURRENT, transfers, Set.of());
     }
 
-    /** The same, where some transfers have released their idempotency keys at a reset of the network. */
-    public static void insert(Sql sql, List<StoredTransfer> transfers, Set<TransferId> released) throws SQLException {
+    /** Inserts transfers, of which some have released their idempotency keys at a reset of the network. */
+    public static void insert(Sql sql, RowWriter writer, List<StoredTransfer> transfers, Set<TransferId> released)
+            throws SQLException {
         Map<BlockHash, Long> networks = NetworkNumbers.assign(
                 sql, transfers.stream().map(each -> each.transfer().network()));
         List<List<@Nullable Object>> furtherTerms = new ArrayList<>();
-        sql.batch(INSERT, transfers, stored -> {
+        writer.insert(sql, INSERT, transfers, stored -> {
             Transfer transfer = stored.transfer();
             PaymentTerms terms = new PaymentTerms(transfer);
             furtherTerms.addAll(terms.further(key(transfer.id())));
@@ -102,7 +103,7 @@ public final class TransferRows {
                     transfer.status().chain(),
                     TransferFlag.of(stored.history()) | TransferFlag.SEVERAL_ASSETS.bitIf(terms.hasSeveralAssets()));
         });
-        PaymentTerms.insertFurther(sql, "sent", furtherTerms);
+        PaymentTerms.insertFurther(sql, writer, "sent", furtherTerms);
     }
 
     private static List<Object> request(Transfer transfer) {

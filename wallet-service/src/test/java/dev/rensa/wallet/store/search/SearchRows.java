@@ -18,6 +18,7 @@ import dev.rensa.wallet.key.WalletId;
 import dev.rensa.wallet.received.ReceivedPayment;
 import dev.rensa.wallet.received.ReceivedState;
 import dev.rensa.wallet.store.record.ReceivedRows;
+import dev.rensa.wallet.store.record.RowWriter;
 import dev.rensa.wallet.store.record.StoredTransfer;
 import dev.rensa.wallet.store.record.TransferRows;
 import dev.rensa.wallet.transfer.FollowedBlock;
@@ -91,6 +92,7 @@ final class SearchRows {
                 n -> Sql.values(Posting.firstPlace(n), n == 10 ? n : 0, 2, 1, n, ""));
         TransferRows.insert(
                 sql,
+                RowWriter.CURRENT,
                 PAYMENTS.stream()
                         .map(n -> new StoredTransfer(transfer(n), List.of()))
                         .toList(),
