@@ -226,7 +226,28 @@ class RensaCliTest {
         wallet.on("GET /transfers?asset=all&state=lost", "{'transfers':[" + lost + "]}");
 
         assertThat(run("history --lost").out()).contains("expired", "p1");
-        assertThat(run("history --lost --state final").err()).contains("Leave out --state");
+        assertThat(run("history --lost --state final").err()).contains("only one of --state");
+    }
+
+    @Test
+    void shouldListOpenAndUnpaidPayments() {
+        for (String state : List.of("open", "unpaid")) {
+            wallet.on("GET /transfers?asset=all&state=" + state, "{'transfers':[]}");
+
+            assertThat(run("history --" + state)).extracting(Run::status).isEqualTo(0);
+        }
+    }
+
+    @Test
+    void shouldNotDenyTheRequestsOfAKey() {
+        wallet.on("GET /transfers?asset=all&idempotencyKey=k", """
+{'transfers':[],'requests':[{'kind':'approval','id':'a1','state':'awaiting-approval','open':true},
+{'kind':'refund','id':'r1','state':'final','open':false,'order':'4712','shop':'rns1pcafe'}]}""");
+
+        assertThat(run("history --idempotency-key k").out())
+                .containsSubsequence("approval a1", "can still be paid", "refund of order 4712", "final")
+                .doesNotContain("No payments");
+        assertThat(run("history --idempotency-key k --json").out()).contains("\"requests\"", "a1");
     }
 
     @Test

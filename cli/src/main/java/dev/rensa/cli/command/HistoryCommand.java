@@ -9,15 +9,18 @@ import dev.rensa.client.RensaWallet;
 import dev.rensa.client.error.RefusalException;
 import dev.rensa.client.json.JsonObject;
 import dev.rensa.client.request.Where;
+import dev.rensa.client.view.KeyedRequest;
 import dev.rensa.client.view.Page;
 import dev.rensa.client.view.Payment;
 import dev.rensa.client.view.PaymentState;
 import dev.rensa.client.view.Received;
 import java.time.ZoneId;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -59,8 +62,12 @@ public final class HistoryCommand {
         Where where = period.limit(filters.where(session), session.today(zone), zone);
         // The status comes first, because the recovery may end after the list was read.
         Optional<String> recovery = filters.lost ? recoveryOf(session) : Optional.empty();
-        Function<Where, List<Payment>> read = what ->
-                listing.take((wallet == null ? session.rensa().payments().sent(what) : wallet.sent(what)).all());
+        List<KeyedRequest> requests = new ArrayList<>();
+        Function<Where, List<Payment>> read = what -> {
+            Page<Payment> first = wallet == null ? session.rensa().payments().sent(what) : wallet.sent(what);
+            requests.addAll(KeyedRequest.in(first));
+            return listing.take(first.all());
+        };
         List<Payment> sent = filters.state == PaymentState.ORPHANED
                 ? List.of()
                 : period.isGiven() ? byBlockTime(where, read) : read.apply(where);
@@ -84,12 +91,28 @@ public final class HistoryCommand {
         }
         Object gap = page == null ? null : page.json().find(INCOMPLETE).orElse(null);
         List<JsonObject> items = lines.stream().map(HistoryLine::json).toList();
-        listing.show(JsonObject.EMPTY.with(INCOMPLETE, gap), "payments", items, table, session.terminal());
+        JsonObject others = JsonObject.EMPTY.with(INCOMPLETE, gap);
+        if (!requests.isEmpty()) {
+            others = others.with(
+                    "requests", requests.stream().map(KeyedRequest::json).toList());
+            listing.sayIfEmpty("This idempotency key was used:");
+        }
+        listing.show(others, "payments", items, table, session.terminal());
+        requests.forEach(request -> session.terminal().say(describe(request)));
         if (gap != null) {
             String warning = "Received payments up to block " + gap + " may be missing, because the nodes lack old"
                     + " blocks. Add a node with all blocks to rensa.wallet.nodes.";
             session.terminal().say(warning);
         }
+    }
+
+    private static String describe(KeyedRequest request) {
+        String subject = request.order()
+                .map(order -> "The " + request.kind() + " of order " + order + " at "
+                        + request.shop().orElse("its shop"))
+                .orElse("The " + request.kind() + " " + request.id());
+        return subject + " has this key, and its state is " + request.state() + "."
+                + (request.isOpen() ? " It can still be paid, so do not pay it again." : "");
     }
 
     private static Optional<String> recoveryOf(WalletSession session) {
@@ -146,6 +169,12 @@ public final class HistoryCommand {
         @Option(names = "--lost", description = "sent, lost in a restore of the ledger, and not paid again")
         boolean lost;
 
+        @Option(names = "--open", description = "sent, and neither final nor ended yet")
+        boolean open;
+
+        @Option(names = "--unpaid", description = "sent, and failed, expired or replaced")
+        boolean unpaid;
+
         @Option(names = "--asset", paramLabel = "ASSET", description = "only this asset, or the coin's symbol")
         @Nullable
         String symbol;
@@ -154,13 +183,20 @@ public final class HistoryCommand {
         @Nullable
         String party;
 
-        @Option(names = "--idempotency-key", paramLabel = "KEY", description = "sent with this key")
+        @Option(
+                names = "--idempotency-key",
+                paramLabel = "KEY",
+                description = "sent with this key; also approvals and refunds")
         @Nullable
         String key;
 
         Where where(WalletSession session) {
-            if (lost && state != null) {
-                throw CommandFailure.usage("--lost lists payments in several states. Leave out --state.");
+
+            if (Stream.of(state != null, lost, open, unpaid)
+                            .filter(given -> given)
+                            .count()
+                    > 1) {
+                throw CommandFailure.usage("Give only one of --state, --open, --unpaid and --lost.");
             }
             Where where = symbol == null
                     ? Where.any()
@@ -170,16 +206,22 @@ public final class HistoryCommand {
             where = memo == null ? where : where.memo(memo);
             where = state == null ? where : where.state(state);
             where = lost ? where.lost() : where;
+            where = open ? where.open() : where;
+            where = unpaid ? where.unpaid() : where;
             where = party == null ? where : where.counterparty(session.names().address(party));
             return key == null ? where : where.idempotencyKey(key);
         }
 
+        private boolean isOnlyForSent() {
+            return key != null || lost || open || unpaid;
+        }
+
         boolean permitStandings() {
-            return key == null && !lost && party == null && state != PaymentState.ORPHANED;
+            return !isOnlyForSent() && party == null && state != PaymentState.ORPHANED;
         }
 
         boolean permitReceived() {
-            return key == null && !lost && (state == null || OF_RECEIVED.contains(state));
+            return !isOnlyForSent() && (state == null || OF_RECEIVED.contains(state));
         }
     }
 }

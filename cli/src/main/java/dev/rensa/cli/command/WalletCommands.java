@@ -190,7 +190,10 @@ public final class WalletCommands {
             description = "List wallets, oldest first.",
             footer = {"wallet list", "wallet list customer-12"})
     static void list(
-            @Parameters(arity = "0..1", paramLabel = "PREFIX", description = "the beginning of a reference or a label")
+            @Parameters(
+                            arity = "0..1",
+                            paramLabel = "TEXT",
+                            description = "words of a reference or a label, or their beginnings")
                     @Nullable
                     String prefix,
             @Mixin Listing listing,

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * @param coins whether to list what it sent, the coins that it received, and its rewards
  * @param assets whether to list the transactions whose operations name it
  * @param symbol of the only asset; null for all
- * @param memo the whole memo of a transfer or an operation
+ * @param memo the whole memo of a transfer or an operation, with or without the marks of a sale
  * @param fromHeight included, like {@code toHeight}
  */
 public record EntryFilter(

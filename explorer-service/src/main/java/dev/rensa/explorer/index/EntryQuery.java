@@ -2,11 +2,19 @@ package dev.rensa.explorer.index;
 
 import dev.rensa.explorer.store.ExplorerDatabase;
 import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.protocol.transaction.AssetTransaction;
+import dev.rensa.protocol.transaction.OperationLabel;
+import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.service.database.Dialect;
 import dev.rensa.service.database.Sql;
+import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -35,6 +43,9 @@ final class EntryQuery {
     private final EntryFilter filter;
     private final List<Source> sources = new ArrayList<>();
 
+    /** Selects the operations whose memos may be the wanted one with marks. */
+    private @Nullable Source marked;
+
     private record Source(String from, List<?> parameters) {}
 
     EntryQuery(Dialect dialect, PublicKey key, EntryFilter filter) {
@@ -59,6 +70,9 @@ final class EntryQuery {
         long from = Place.of(filter.fromHeight(), 0);
         long below = Math.min(before, Place.of(filter.toHeight() + 1, 0));
         String ordered = " ORDER BY place " + order + " LIMIT ?";
+        if (marked != null) {
+            addMarked(sql, marked, List.of(from, below), order, limit);
+        }
         String places = sources.stream()
                 .map(it -> "SELECT * FROM (SELECT DISTINCT place FROM " + it.from() + " AND place >= ? AND place < ?"
                         + ordered + ") AS part")
@@ -113,15 +127,77 @@ final class EntryQuery {
             from.append(memo == null && other == null ? " AND symbol = ?" : " AND symbol || '' = ?");
             parameters.add(symbol);
         }
-        if (memo != null) {
-            from.append(" AND length(memo) > 0 AND memo = ?");
-            parameters.add(Rows.utf8(memo));
-        }
         if (other != null) {
             from.append(" AND other = ?");
             parameters.add(other.toBytes());
         }
+        if (memo != null) {
+            from.append(" AND length(memo) > 0");
+            marked = withMarks(new Source(from.toString(), List.copyOf(parameters)), memo);
+            from.append(" AND memo = ?");
+            parameters.add(Rows.utf8(memo));
+        }
         sources.add(new Source(from.toString(), parameters));
+    }
+
+    /** The marks follow the order number: a shop, the number of a part, or 32 digits at the end of a refund's memo. */
+    private static Source withMarks(Source operations, String memo) {
+        String range = "(memo >= ? AND memo < ?)";
+        String order = memo.split(" ", 2)[0];
+        List<byte[]> withShop = List.of(Rows.utf8(order + " shop:"), Rows.utf8(order + " shop;"));
+        return order.equals(memo)
+                ? new Source(
+                        operations.from() + " AND " + range + " AND (" + range + " OR " + range
+                                + " OR substr(memo, length(memo) - 32, 1) = ?)",
+                        List.of(
+                                operations.parameters(),
+                                followedBySpace(order),
+                                withShop,
+                                followedBySpace(order + " part"),
+                                Rows.utf8(" ")))
+                : new Source(operations.from() + " AND " + range, List.of(operations.parameters(), withShop));
+    }
+
+    private static List<byte[]> followedBySpace(String text) {
+        return List.of(Rows.utf8(text + " "), Rows.utf8(text + "!"));
+    }
+
+    /** Adds the transactions whose pages show the wanted memo. Only an operation's kind tells whether it has marks. */
+    private void addMarked(Sql sql, Source candidates, List<Long> places, String order, int limit) throws SQLException {
+        Map<Long, Set<String>> memos = new LinkedHashMap<>();
+        // The sum keeps the database from preferring the index of places.
+        sql.forEach(
+                "SELECT place, memo FROM " + candidates.from()
+                        + " AND place + 0 >= ? AND place + 0 < ? ORDER BY place + 0 " + order,
+                row -> memos.computeIfAbsent(row.getLong(1), _ -> new HashSet<>())
+                        .add(new String(row.getBytes(2), StandardCharsets.UTF_8)),
+                candidates.parameters(),
+                places);
+        List<Long> found = new ArrayList<>();
+        for (List<Long> some : Sql.chunks(List.copyOf(memos.keySet()))) {
+            if (found.size() < limit) {
+                sql.forEach(
+                        "SELECT place, raw FROM transfer WHERE place IN " + Sql.placeholders(some.size()),
+                        row -> {
+                            if (shows(
+                                    Transaction.decode(row.getBytes(2)),
+                                    memos.getOrDefault(row.getLong(1), Set.of()))) {
+                                found.add(row.getLong(1));
+                            }
+                        },
+                        some);
+            }
+        }
+        for (List<Long> some : Sql.chunks(found)) {
+            sources.add(new Source("transfer WHERE place IN " + Sql.placeholders(some.size()), some));
+        }
+    }
+
+    private boolean shows(Transaction transaction, Set<String> ownMemos) {
+        return transaction instanceof AssetTransaction it
+                && it.operations().stream()
+                        .anyMatch(each -> ownMemos.contains(each.memo())
+                                && OperationLabel.of(each).memo().equals(filter.memo()));
     }
 
     private static List<byte[]> side(PublicKey account) {

@@ -4,6 +4,7 @@ import dev.rensa.client.http.HttpCall;
 import dev.rensa.client.json.JsonObject;
 import dev.rensa.client.view.Page;
 import dev.rensa.client.view.PaymentApproval;
+import java.util.Objects;
 
 /** Payments of coins and operations on assets that a policy holds for a second person. */
 public final class ApprovalDesk {
@@ -22,6 +23,12 @@ public final class ApprovalDesk {
                 "before",
                 "approvals",
                 PaymentApproval::new);
+    }
+
+    /** The approvals that were requested with this idempotency key, in any state. Newest first. */
+    public Page<PaymentApproval> withKey(String idempotencyKey) {
+        JsonObject query = JsonObject.EMPTY.with("idempotencyKey", Objects.requireNonNull(idempotencyKey));
+        return calls.page(HttpCall.get("approvals"), query, "before", "approvals", PaymentApproval::new);
     }
 
     /** The present state of an approval. */

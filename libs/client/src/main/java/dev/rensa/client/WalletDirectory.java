@@ -79,7 +79,7 @@ public final class WalletDirectory {
         return list("label", label);
     }
 
-    /** The wallets whose label or reference begins with this text. */
+    /** The wallets whose label or reference has words that begin like those of this text, in any case and width. */
     public Page<RensaWallet> search(String prefix) {
         return list("q", prefix);
     }

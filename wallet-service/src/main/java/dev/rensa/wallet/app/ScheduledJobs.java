@@ -6,6 +6,7 @@ import dev.rensa.service.progress.Task;
 import dev.rensa.wallet.access.KeyRing;
 import dev.rensa.wallet.books.Bookkeeper;
 import dev.rensa.wallet.key.Vault;
+import dev.rensa.wallet.key.WalletStore;
 import dev.rensa.wallet.node.Network;
 import dev.rensa.wallet.node.Node;
 import dev.rensa.wallet.node.Nodes;
@@ -40,6 +41,7 @@ class ScheduledJobs {
     private final ChangeForwarder forwarder;
     private final ShopBacklog backlog;
     private final DueTimes dueTimes;
+    private final WalletStore wallets;
     private final Progress progress;
     private final Task discovery;
     private final Task nodeChecks;
@@ -60,6 +62,7 @@ class ScheduledJobs {
             ChangeForwarder forwarder,
             ShopBacklog backlog,
             DueTimes dueTimes,
+            WalletStore wallets,
             Progress progress,
             WalletConfig config) {
         this.pool = pool;
@@ -76,6 +79,7 @@ class ScheduledJobs {
         this.forwarder = forwarder;
         this.backlog = backlog;
         this.dueTimes = dueTimes;
+        this.wallets = wallets;
         this.progress = progress;
         this.discovery = progress.task("discovery").withInterval(config.discoveryInterval());
         this.nodeChecks = progress.task("node-checks").withInterval(config.healthInterval());
@@ -152,6 +156,11 @@ class ScheduledJobs {
             dueTimes.followClock();
             nodes.network().map(Network::hash).ifPresent(backlog::report);
         });
+    }
+
+    @Scheduled(every = "1s", concurrentExecution = Scheduled.ConcurrentExecution.SKIP)
+    void indexNames() {
+        progress.task("name-index").run(wallets::indexNames);
     }
 
     /** Delivers events to webhooks. */

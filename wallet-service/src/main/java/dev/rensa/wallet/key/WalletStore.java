@@ -40,6 +40,12 @@ public interface WalletStore {
     /** A page of wallets: in creation order, or with a prefix in the order of their names. */
     List<Wallet> list(WalletQuery query);
 
+    /** Like {@link #list} with a prefix, followed by the wallets that have its {@link NameWords}. */
+    List<Wallet> search(WalletQuery query);
+
+    /** Indexes some thousand new and renamed wallets. A search is slower while many remain, but finds them too. */
+    void indexNames();
+
     /** Reads the names of all wallets. The time grows with their number. */
     void forEachName(BiConsumer<WalletId, WalletName> reader);
 

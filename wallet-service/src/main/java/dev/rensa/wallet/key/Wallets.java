@@ -193,7 +193,7 @@ public final class Wallets {
     }
 
     public List<Wallet> list(WalletQuery query) {
-        return store.list(query);
+        return query.prefix() == null ? store.list(query) : store.search(query);
     }
 
     /**

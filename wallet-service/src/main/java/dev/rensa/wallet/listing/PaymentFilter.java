@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * counterparty of any operation count.
  *
  * @param wallets ids; empty for all wallets
- * @param state its code; for transfers also {@code lost}
+ * @param state its code; for transfers also {@code lost}, {@link #OPEN} and {@link #UNPAID}
  * @param counterparty the recipient of a transfer, or the sender of a received payment
  * @param period in which a transfer was accepted, or in which the block of a received payment lies
  */
@@ -23,4 +23,14 @@ public record PaymentFilter(
         @Nullable String memo,
         @Nullable String state,
         @Nullable PublicKey counterparty,
-        BookPeriod period) {}
+        BookPeriod period) {
+    /** The {@code state} of all transfers that can still be paid. */
+    public static final String OPEN = "open";
+
+    /** The {@code state} of all transfers that have failed, expired or been replaced. */
+    public static final String UNPAID = "unpaid";
+
+    public PaymentFilter withoutMemo() {
+        return new PaymentFilter(network, wallets, assets, null, state, counterparty, period);
+    }
+}

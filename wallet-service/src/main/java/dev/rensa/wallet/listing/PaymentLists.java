@@ -21,12 +21,29 @@ public interface PaymentLists {
      * @param withPayouts whether to include the lines of payouts
      * @param before the last transfer of the previous page
      */
+    default List<Transfer> transfers(
+            PaymentFilter filter,
+            @Nullable String idempotencyKey,
+            boolean withPayouts,
+            @Nullable TransferId before,
+            int limit) {
+        return transfers(filter, idempotencyKey, withPayouts, before, null, limit);
+    }
+
+    /** Like the method above, but the page also has the {@link #isDelayed delayed} transfers of some blocks. */
     List<Transfer> transfers(
             PaymentFilter filter,
             @Nullable String idempotencyKey,
             boolean withPayouts,
             @Nullable TransferId before,
+            @Nullable Heights delayed,
             int limit);
+
+    /** The blocks from one height up to but not including another. */
+    record Heights(long first, long end) {}
+
+    /** Whether a transfer's block can be long after its acceptance, or before it. Few transfers are like that. */
+    boolean isDelayed(TransferId id);
 
     /**
      * A page of received payments, highest block first. Those of a former chain come last.

@@ -49,6 +49,26 @@ public final class Approvals {
                 : store.list(state, wallets, choice, before, limit);
     }
 
+    /** A page of the approvals with an idempotency key, newest first. Without a state it has those of all states. */
+    public List<Approval> withKey(
+            String key,
+            @Nullable String state,
+            List<String> wallets,
+            AssetChoice choice,
+            @Nullable String before,
+            int limit) {
+        return store.listWithKey(key, state, wallets, choice, before, limit);
+    }
+
+    /** Whether an approval can still become a transfer. */
+    public boolean isOpen(Approval approval) {
+        return approval.transferId() == null && !approval.state().equals(Approval.REFUSED) && !hasExpired(approval);
+    }
+
+    private boolean hasExpired(Approval approval) {
+        return clock.millis() - approval.createdAtMillis() > Approval.MAX_AGE.toMillis();
+    }
+
     /**
      * Approves a request and creates its transfer. If the transfer is refused, the request stays approved.
      *
@@ -106,7 +126,7 @@ public final class Approvals {
 
     private void requirePayable(Approval approval, boolean unpaid) {
         CurrentNetwork.require(nodes, "this approval", BlockHash.fromHex(approval.network()));
-        if (clock.millis() - approval.createdAtMillis() > Approval.MAX_AGE.toMillis()) {
+        if (hasExpired(approval)) {
             throw new ProblemException(
                     WalletProblem.APPROVAL_EXPIRED,
                     "this request is more than " + Approval.MAX_AGE.toDays() + " days old: request the transfer again");

@@ -47,4 +47,13 @@ public interface ApprovalStore {
      * @param limit 1 to 1,000
      */
     List<Approval> list(String state, List<String> wallets, AssetChoice choice, @Nullable String before, int limit);
+
+    /** Like {@link #list} for the approvals with an idempotency key. A null state selects all states. */
+    List<Approval> listWithKey(
+            String key,
+            @Nullable String state,
+            List<String> wallets,
+            AssetChoice choice,
+            @Nullable String before,
+            int limit);
 }

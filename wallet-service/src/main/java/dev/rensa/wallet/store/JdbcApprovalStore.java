@@ -135,6 +135,20 @@ public final class JdbcApprovalStore implements ApprovalStore {
         return page("state = ?", state, wallets, choice, before, limit);
     }
 
+    @Override
+    public List<Approval> listWithKey(
+            String key,
+            @Nullable String state,
+            List<String> wallets,
+            AssetChoice choice,
+            @Nullable String before,
+            int limit) {
+        // The concatenation keeps the database from using the index of states.
+        return state == null
+                ? page("idempotency_key = ?", key, wallets, choice, before, limit)
+                : page("idempotency_key = ? AND state || '' = ?", List.of(key, state), wallets, choice, before, limit);
+    }
+
     private List<Approval> page(
             String which,
             Object parameter,

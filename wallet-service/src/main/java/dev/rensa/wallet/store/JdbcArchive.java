@@ -8,6 +8,7 @@ import dev.rensa.wallet.backup.BackupException;
 import dev.rensa.wallet.backup.LostPeriod;
 import dev.rensa.wallet.problem.WalletProblem;
 import dev.rensa.wallet.store.conversion.OldTables;
+import dev.rensa.wallet.store.search.NameIndex;
 import dev.rensa.wallet.transfer.ReplicaId;
 import java.io.IOException;
 import java.io.Reader;
@@ -87,6 +88,7 @@ public final class JdbcArchive implements Archive {
     static final Set<String> LEFT_OUT = Set.of(
             "vault",
             "account_key",
+            "wallet_word",
             "replica",
             "lane",
             "forwarded_change",
@@ -171,6 +173,7 @@ public final class JdbcArchive implements Archive {
                     source.giveTo(writer);
                     writer.end();
                     OldTables.convertAll(sql, database.dialect());
+                    NameIndex.reset(sql);
                     indexes.build();
 
                     RestoredRows.mark(sql, database.dialect(), lost.untilMillis());

@@ -46,10 +46,17 @@ public final class JdbcPaymentLists implements PaymentLists {
             @Nullable String idempotencyKey,
             boolean withPayouts,
             @Nullable TransferId before,
+            @Nullable Heights delayed,
             int limit) {
         return database.snapshot(
                 sql -> new TransferSearch(new IndexReader(sql, database.dialect()), filter, idempotencyKey, withPayouts)
-                        .page(before, limit));
+                        .page(before, delayed, limit));
+    }
+
+    @Override
+    public boolean isDelayed(TransferId id) {
+        String query = "SELECT 1 FROM sent WHERE id = ? AND " + TransferSearch.isDelayedSql(database.dialect());
+        return database.number(query, TransferRows.key(id)) == 1;
     }
 
     @Override

@@ -13,6 +13,8 @@ import dev.rensa.wallet.key.WalletId;
 import dev.rensa.wallet.key.WalletName;
 import dev.rensa.wallet.key.WalletQuery;
 import dev.rensa.wallet.key.WalletStore;
+import dev.rensa.wallet.store.search.NameIndex;
+import dev.rensa.wallet.store.search.NameSearch;
 import dev.rensa.wallet.store.search.WalletSearch;
 import jakarta.inject.Singleton;
 import java.sql.ResultSet;
@@ -110,7 +112,21 @@ public final class JdbcWalletStore implements WalletStore {
 
     @Override
     public List<Wallet> list(WalletQuery query) {
-        return Sql.chunks(new WalletSearch(database, query, SELECT, JdbcWalletStore::read).page()).stream()
+        return complete(new WalletSearch(database, query, SELECT, JdbcWalletStore::read).page());
+    }
+
+    @Override
+    public List<Wallet> search(WalletQuery query) {
+        return complete(new NameSearch(database, query, SELECT, JdbcWalletStore::read).page());
+    }
+
+    @Override
+    public void indexNames() {
+        NameIndex.update(database);
+    }
+
+    private List<Wallet> complete(List<Wallet> page) {
+        return Sql.chunks(page).stream()
                 .flatMap(chunk -> withAccounts(chunk).stream())
                 .toList();
     }
@@ -224,7 +240,9 @@ public final class JdbcWalletStore implements WalletStore {
         for (String table : List.of("policy_recipient", "policy_spend", "policy")) {
             sql.update("DELETE FROM " + table + " WHERE wallet_id = ?" + unlessItWatchesMore, id, id);
         }
-        sql.update("DELETE FROM wallet WHERE id = ?" + unlessItWatchesMore, id, id);
+        if (sql.update("DELETE FROM wallet WHERE id = ?" + unlessItWatchesMore, id, id) == 1) {
+            NameIndex.remove(sql, List.of(id));
+        }
     }
 
     private static int insert(Sql sql, Account account, @Nullable Integer coverage) throws SQLException {

@@ -1,6 +1,7 @@
 package dev.rensa.wallet.api;
 
 import static io.restassured.RestAssured.given;
+import static org.hamcrest.Matchers.contains;
 import static org.hamcrest.Matchers.equalTo;
 import static org.hamcrest.Matchers.hasItem;
 import static org.hamcrest.Matchers.notNullValue;
@@ -92,6 +93,12 @@ class PolicyApiTest {
         problem(pay(spender, RECIPIENT, 1002, "large"), 422, "idempotency-key-reused");
         problem(as(spender).post("/approvals/" + id + "/approve"), 403, "role-missing");
         as(approver).get("/approvals").then().body("approvals.id", hasItem(id));
+        as(spender).get("/approvals?idempotencyKey=large").then().body("approvals.idempotencyKey", contains("large"));
+        as(spender)
+                .get(TRANSFERS + "?idempotencyKey=large")
+                .then()
+                .body("requests.id", contains(id))
+                .body("requests.open", contains(true));
 
         String transfer = as(approver)
                 .post("/approvals/" + id + "/approve")
@@ -102,6 +109,11 @@ class PolicyApiTest {
                 .path("transferId");
 
         as(approver).get("/transfers/" + transfer).then().statusCode(200).body("amount", equalTo(1001));
+        as(spender)
+                .get("/transfers?idempotencyKey=large")
+                .then()
+                .body("transfers.id", contains(transfer))
+                .body("requests", equalTo(null));
         as(approver)
                 .post("/approvals/" + id + "/approve")
                 .then()
@@ -126,6 +138,7 @@ class PolicyApiTest {
 
         problem(as(approver).post("/approvals/" + id + "/approve"), 409, "decided");
         pay(ADMIN, RECIPIENT, 5, "mine").then().statusCode(202).body("state", equalTo("refused"));
+        as(ADMIN).get("/transfers?idempotencyKey=mine").then().body("requests.open", contains(false));
         problem(as(ADMIN).get("/approvals/nowhere"), 404, "unknown-approval");
     }
 

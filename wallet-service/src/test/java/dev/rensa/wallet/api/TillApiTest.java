@@ -207,6 +207,14 @@ class TillApiTest {
         awaited(till, "/sales/4712/refunds", "{}")
                 .body("refund.state", equalTo("final"), "sale.undone", equalTo(true))
                 .body("refund.takenBack.quantity", equalTo("5"));
+        as(ADMIN)
+                .get("/transfers?idempotencyKey=4712")
+                .then()
+                .body("requests.kind", contains("sale"), "requests.open", contains(false));
+        as(ADMIN)
+                .get("/transfers?memo=4712&asset=" + points)
+                .then()
+                .body("transfers.operations.kind.flatten()", hasItems("redeem", "issue", "refund"));
         post(till, "/sales/4712/refunds", "{}").statusCode(202).body("repeated", equalTo(true));
         refused(post(till, "/sales", sale), 409, "order-undone");
         String reader = post(ADMIN, "/keys", "{'name':'accounts','role':'reader'}")

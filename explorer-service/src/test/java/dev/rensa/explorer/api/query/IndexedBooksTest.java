@@ -263,6 +263,35 @@ class IndexedBooksTest {
     }
 
     @Test
+    void shouldFilterByTheMemoThatAnOperationShows() {
+        String refund = "4712 " + "9f".repeat(16);
+        PublicKey alice = ALICE.publicKey();
+        TransactionId sale = CAFE.at(3).transactions().getFirst().id();
+        TestChain chain = CAFE;
+        long nonce = 2;
+        for (AssetOperation operation : List.of(
+                new AssetOperation.Issue(
+                        POINT.id(),
+                        alice,
+                        Cafe.JUNE,
+                        5,
+                        ShopMark.of(BOB.publicKey(), "till").on("4712")),
+                new AssetOperation.Refund(POINT.id(), alice, BOB.publicKey(), sale, Cafe.JUNE, 1, refund),
+                new AssetOperation.Issue(POINT.id(), alice, Cafe.JUNE, 1, refund),
+                new AssetOperation.Issue(POINT.id(), alice, Cafe.JUNE, 1, "4712 by hand"))) {
+            chain = chain.withAt(
+                    chain.tip().header().timestampMillis() + 1,
+                    Cafe.signed(GENESIS, BOB, nonce++, Amount.ZERO, operation));
+        }
+        index(chain);
+
+        assertThat(heights(ALICE, "all", "4712", null)).containsExactly(7L, 6L);
+        assertThat(heights(ALICE, "POINT", "4712", BOB)).containsExactly(7L, 6L);
+        assertThat(heights(ALICE, "all", refund, null)).containsExactly(8L, 7L);
+        assertThat(heights(CAROL, "all", "4712", null)).isEmpty();
+    }
+
+    @Test
     void shouldBookReversalsAndListARefundAtItsShop() {
         TransactionId sale = CAFE.at(3).transactions().getFirst().id();
         index(CAFE.withAt(

@@ -35,12 +35,12 @@ public record Where(JsonObject parameters) {
         return coins().with("asset", asset);
     }
 
-    /** With exactly this memo. */
+    /** With exactly this memo. An order number also finds its refunds. */
     public Where memo(String memo) {
         return with("memo", memo);
     }
 
-    /** Sent with this idempotency key. */
+    /** Sent with this idempotency key. {@code KeyedRequest.in(page)} has the approvals, sales and refunds with it. */
     public Where idempotencyKey(String key) {
         return with("idempotencyKey", key);
     }
@@ -56,6 +56,16 @@ public record Where(JsonObject parameters) {
      */
     public Where lost() {
         return with("state", "lost");
+    }
+
+    /** Sent payments that can still be paid. It replaces a {@link #state}. */
+    public Where open() {
+        return with("state", "open");
+    }
+
+    /** Sent payments that have failed, expired or been replaced. It replaces a {@link #state}. */
+    public Where unpaid() {
+        return with("state", "unpaid");
     }
 
     /** Sent to this address, or received from it. */

@@ -32,6 +32,11 @@ public record PaymentApproval(JsonObject json) {
         return json.list("operations", OperationDetails::new);
     }
 
+    /** The idempotency key of the request, if it had one. */
+    public Optional<String> idempotencyKey() {
+        return json.findText("idempotencyKey");
+    }
+
     /** Who asked for the payment. */
     public String requestedBy() {
         return json.text("requestedBy");

@@ -10,7 +10,7 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
 public final class BookInputs {
 
     public static final String TRANSFER_STATES =
-            "requested|reserved|signed|submitted|mined|final|failed|replaced|expired|lost";
+            "requested|reserved|signed|submitted|mined|final|failed|replaced|expired|lost|open|unpaid";
     public static final String RECEIVED_STATES = "mined|final|orphaned";
 
     private BookInputs() {}
@@ -32,7 +32,7 @@ public final class BookInputs {
     public @interface OneAsset {}
 
     @Retention(RetentionPolicy.RUNTIME)
-    @Schema(description = "Only payments with exactly this memo", minLength = 1)
+    @Schema(description = "Only payments that show exactly this text as a `memo` or `shownMemo`", minLength = 1)
     public @interface ByMemo {}
 
     @Retention(RetentionPolicy.RUNTIME)
@@ -40,7 +40,7 @@ public final class BookInputs {
     public @interface ByCounterparty {}
 
     @Retention(RetentionPolicy.RUNTIME)
-    @Schema(description = "Only transfers that were requested with this `Idempotency-Key`", minLength = 1)
+    @Schema(description = "Only what was requested with this `Idempotency-Key`", minLength = 1)
     public @interface ByRequestKey {}
 
     @Retention(RetentionPolicy.RUNTIME)

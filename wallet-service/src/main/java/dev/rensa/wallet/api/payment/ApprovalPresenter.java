@@ -39,7 +39,8 @@ final class ApprovalPresenter {
                 approval.restored(),
                 awaiting == null ? null : ASSETS,
                 awaiting == null ? null : operations(awaiting, Objects.requireNonNull(body.recipient())),
-                awaiting != null && awaiting.namesDeadline() ? awaiting.list().validUntilMillis() : null);
+                awaiting != null && awaiting.namesDeadline() ? awaiting.list().validUntilMillis() : null,
+                approval.idempotencyKey());
     }
 
     /** The sender's stored address has the prefix of the approval's network, which may not be the present one. */

@@ -6,10 +6,12 @@ import static dev.rensa.wallet.transfer.recovery.RecoveryNeed.REFUSAL;
 
 import dev.rensa.wallet.api.caller.Caller;
 import dev.rensa.wallet.api.common.AssetLookup;
+import dev.rensa.wallet.api.common.BookInputs;
 import dev.rensa.wallet.api.common.WalletInputs.IdCursor;
 import dev.rensa.wallet.api.common.WalletInputs.PageLimit;
 import dev.rensa.wallet.api.common.WalletLookup;
 import dev.rensa.wallet.api.load.Watched;
+import dev.rensa.wallet.asset.AssetChoice;
 import dev.rensa.wallet.key.Wallet;
 import dev.rensa.wallet.payment.Approvals;
 import dev.rensa.wallet.payment.PreparedTransfer;
@@ -76,7 +78,8 @@ public class ApprovalResource {
     @RolesAllowed("reader")
     @Operation(
             summary = "Lists approvals, newest first. Without `state`, lists those that are waiting, or "
-                    + "approved but not yet sent")
+                    + "approved but not yet sent",
+            description = "With `idempotencyKey`, the default is all states and all assets.")
     @RecoveryNeeds({})
     public PaymentViews.ApprovalList listApprovals(
             @QueryParam("state")
@@ -86,9 +89,18 @@ public class ApprovalResource {
                     String state,
             @QueryParam("asset") @AssetLookup.ListedAssets @Nullable String asset,
             @QueryParam("before") @IdCursor @Nullable String before,
-            @QueryParam("limit") @DefaultValue("100") @PageLimit int limit) {
-
-        List<Approval> page = approvals.list(state, caller.scope().sorted(), assets.choice(asset), before, limit);
+            @QueryParam("limit") @DefaultValue("100") @PageLimit int limit,
+            @QueryParam("idempotencyKey") @BookInputs.ByRequestKey @Nullable String idempotencyKey) {
+        List<String> wallets = caller.scope().sorted();
+        List<Approval> page = idempotencyKey == null
+                ? approvals.list(state, wallets, assets.choice(asset), before, limit)
+                : approvals.withKey(
+                        idempotencyKey,
+                        state,
+                        wallets,
+                        asset == null ? AssetChoice.EVERYTHING : assets.choice(asset),
+                        before,
+                        limit);
         return new PaymentViews.ApprovalList(
                 page.stream().map(presenter::view).toList(),
                 page.size() < limit ? null : page.getLast().id());

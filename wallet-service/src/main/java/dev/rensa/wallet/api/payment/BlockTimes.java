@@ -3,7 +3,9 @@ package dev.rensa.wallet.api.payment;
 import dev.rensa.protocol.api.StatusView;
 import dev.rensa.service.books.BookPeriod;
 import dev.rensa.wallet.books.BookBlock;
+import dev.rensa.wallet.books.BookReader;
 import dev.rensa.wallet.books.BookStore;
+import dev.rensa.wallet.listing.PaymentLists;
 import dev.rensa.wallet.node.Nodes;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferId;
@@ -15,17 +17,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** The times of the blocks of transfers, as statements have them. They are unknown until the books have read a block. */
 @Singleton
 final class BlockTimes {
 
-    /** Transfers are indexed by their acceptance. One whose block comes later than this counts at its acceptance. */
+    /** Transfers are indexed by their acceptance. Those whose blocks come later than this have an index of their own. */
     private static final long LONGEST_WAIT_MILLIS = Duration.ofHours(1).toMillis();
 
-    /** How far the ledger's clock may be behind the wallet's. */
-    private static final long SKEW_MILLIS = Duration.ofSeconds(10).toMillis();
+    /** How far the ledger's clock may be behind the wallet's. The clocks of validators may differ by a minute. */
+    private static final long SKEW_MILLIS = Duration.ofMinutes(1).toMillis();
 
     private final BookStore books;
     private final Nodes nodes;
@@ -54,11 +57,15 @@ final class BlockTimes {
                     period.zone());
         }
 
-        /** Each transfer belongs to exactly one of several adjoining periods. */
-        boolean contains(long acceptedMillis, @Nullable Long blockMillis) {
+        /**
+         * Each transfer belongs to exactly one of several adjoining periods. If a wrong clock keeps both indexes from
+         * finding it by its block, it counts at its acceptance.
+         */
+        boolean contains(long acceptedMillis, @Nullable Long blockMillis, BooleanSupplier isDelayed) {
             long time = blockMillis != null
-                            && blockMillis - acceptedMillis <= reachMillis
-                            && acceptedMillis - blockMillis <= SKEW_MILLIS
+                            && ((blockMillis - acceptedMillis <= reachMillis
+                                            && acceptedMillis - blockMillis <= SKEW_MILLIS)
+                                    || isDelayed.getAsBoolean())
                     ? blockMillis
                     : acceptedMillis;
             return time >= period.fromMillis() && time < period.untilMillis();
@@ -71,6 +78,16 @@ final class BlockTimes {
                 nodes.ledger().map(StatusView.LedgerView::timeMillis).orElse(0L),
                 books.blockUpTo(Long.MAX_VALUE).atMillis());
         return new Span(period, Math.max(0, ledger - clock.millis()) + LONGEST_WAIT_MILLIS);
+    }
+
+    /** The blocks of a period. */
+    PaymentLists.Heights heights(BookPeriod period) {
+        return books.read(reader -> new PaymentLists.Heights(
+                firstHeight(reader, period.fromMillis()), firstHeight(reader, period.untilMillis())));
+    }
+
+    private static long firstHeight(BookReader reader, long millis) {
+        return reader.firstBlockFrom(millis).map(BookBlock::height).orElse(Long.MAX_VALUE);
     }
 
     @Nullable

@@ -19,6 +19,7 @@ import dev.rensa.wallet.transfer.TransferEvent;
 import dev.rensa.wallet.transfer.TransferId;
 import dev.rensa.wallet.transfer.recovery.RecoveryPhase;
 import jakarta.inject.Singleton;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -36,6 +37,7 @@ public final class PaymentPages {
     private final TransferPresenter presenter;
     private final ReceivedPresenter received;
     private final BlockTimes times;
+    private final KeyLookup keys;
     private final ReceivedStore searches;
 
     PaymentPages(
@@ -45,11 +47,13 @@ public final class PaymentPages {
             TransferPresenter presenter,
             ReceivedPresenter received,
             BlockTimes times,
+            KeyLookup keys,
             ReceivedStore searches,
             RecoveryPhase phase) {
         this.phase = phase;
         this.searches = searches;
         this.times = times;
+        this.keys = keys;
         this.lists = lists;
         this.assets = assets;
         this.nodes = nodes;
@@ -64,25 +68,44 @@ public final class PaymentPages {
             boolean withPayouts,
             @Nullable String time) {
         BlockTimes.Span span = "block".equals(time) ? times.span(query.period()) : null;
-        Supplier<List<Transfer>> read = () -> lists.transfers(
-                filter(wallets, query, span == null ? query.period() : span.accepted()),
-                idempotencyKey,
-                withPayouts,
-                Optional.ofNullable(query.before()).map(TransferId::new).orElse(null),
-                query.limit());
-        // An empty list for a key says that its payment does not exist.
-        List<Transfer> page = idempotencyKey == null
-                ? read.get()
-                : phase.find(() -> Optional.of(read.get()).filter(found -> !found.isEmpty()))
-                        .orElse(List.of());
+        PaymentFilter filter = filter(wallets, query, span == null ? query.period() : span.accepted());
+        TransferId before =
+                Optional.ofNullable(query.before()).map(TransferId::new).orElse(null);
+        PaymentLists.Heights delayed = span == null ? null : times.heights(query.period());
+        Supplier<List<Transfer>> read =
+                () -> lists.transfers(filter, idempotencyKey, withPayouts, before, delayed, query.limit());
+        Found found = idempotencyKey == null
+                ? new Found(read.get(), List.of())
+                : withKey(filter, idempotencyKey, before == null, read);
+        List<Transfer> page = found.transfers();
         Map<TransferId, Long> blockTimes = times.of(page);
         return new PaymentViews.TransferPage(
                 page.stream()
                         .filter(each -> span == null
-                                || span.contains(each.request().createdAtMillis(), blockTimes.get(each.id())))
+                                || span.contains(
+                                        each.request().createdAtMillis(),
+                                        blockTimes.get(each.id()),
+                                        () -> lists.isDelayed(each.id())))
                         .map(each -> presenter.transfer(each, null, blockTimes.get(each.id())))
                         .toList(),
-                page.size() < query.limit() ? null : page.getLast().id().value());
+                page.size() < query.limit() ? null : page.getLast().id().value(),
+                found.requests().isEmpty() ? null : found.requests());
+    }
+
+    private record Found(List<Transfer> transfers, List<PaymentViews.KeyedRequestView> requests) {}
+
+    /** An empty answer says that nothing has the key, so it waits until the wallet knows its past. */
+    private Found withKey(PaymentFilter filter, String key, boolean isFirstPage, Supplier<List<Transfer>> read) {
+        Found nothing = new Found(List.of(), List.of());
+        return phase.find(() -> {
+                    List<PaymentViews.KeyedRequestView> requests = new ArrayList<>();
+                    if (isFirstPage) {
+                        requests.addAll(keys.withoutTransfers(filter, key));
+                        requests.addAll(keys.ofAssets(filter, key));
+                    }
+                    return Optional.of(new Found(read.get(), requests)).filter(found -> !found.equals(nothing));
+                })
+                .orElse(nothing);
     }
 
     /** One transfer with the time of its block. */

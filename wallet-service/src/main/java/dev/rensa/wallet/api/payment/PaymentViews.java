@@ -87,7 +87,19 @@ public final class PaymentViews {
     /** A page of transfers, newest first. */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record TransferPage(
-            List<TransferView> transfers, @Nullable String next) {}
+            List<TransferView> transfers,
+            @Nullable String next,
+            @Nullable List<KeyedRequestView> requests) {}
+
+    /** A request that has the wanted idempotency key, and that the list of transfers does not show. */
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    public record KeyedRequestView(
+            String kind,
+            String id,
+            String state,
+            boolean open,
+            @Nullable String order,
+            @Nullable String shop) {}
 
     /** A request for another person's approval of a transfer. */
     @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -105,7 +117,8 @@ public final class PaymentViews {
             boolean restored,
             @Nullable String kind,
             @Nullable List<AssetViews.WalletOperationView> operations,
-            @Nullable Long validUntilMillis) {}
+            @Nullable Long validUntilMillis,
+            @Nullable String idempotencyKey) {}
 
     /** Approvals, newest first. */
     @JsonInclude(JsonInclude.Include.NON_NULL)

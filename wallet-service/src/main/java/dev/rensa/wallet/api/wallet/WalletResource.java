@@ -151,8 +151,8 @@ public class WalletResource {
     @RolesAllowed("reader")
     @Operation(
             summary = "Lists wallets, oldest first",
-            description = "With `q`, matches of the label come first, in the order of the labels, then matches of"
-                    + " the reference. `after` is fast on every page, while `offset` reads what it skips.")
+            description = "With `q`, labels that begin with it come first, then such references, then the other"
+                    + " matches. `after` is fast on every page, while `offset` reads what it skips.")
     @RecoveryNeeds({})
     public WalletViews.WalletPage listWallets(
             @QueryParam("offset")
@@ -170,7 +170,10 @@ public class WalletResource {
             @QueryParam("label") @Schema(description = "Only wallets with exactly this label", minLength = 1) @Nullable
                     String label,
             @QueryParam("q")
-                    @Schema(description = "Only wallets whose label or reference begins with this text", minLength = 1)
+                    @Schema(
+                            description =
+                                    "Only wallets whose label or reference has a word that begins with each word of this text. Case, width, accents and punctuation do not matter",
+                            minLength = 1)
                     @Nullable
                     String q) {
         if (q != null && offset > 0) {

@@ -263,4 +263,8 @@ public record Sale(
     public Optional<SaleRefund> refund(String id) {
         return requests().stream().filter(each -> each.id().equals(id)).findFirst();
     }
+
+    public Optional<SaleRefund> refundWithKey(String key) {
+        return refund(SaleRefund.id(this, key));
+    }
 }

@@ -194,8 +194,13 @@ public record SaleRefund(
 
     /** The derivation must never change, because memos on the chain contain it. */
     static String id(Sale sale, String key) {
+        return sale.terms().id().substring(0, HALF) + endOfId(key);
+    }
+
+    /** The last 16 digits of the id of each refund with an idempotency key. */
+    public static String endOfId(String key) {
         byte[] hash = Sha256.taggedHash("rensa/refund", key.getBytes(StandardCharsets.UTF_8));
-        return sale.terms().id().substring(0, HALF) + HexFormat.of().formatHex(hash, 0, HALF / 2);
+        return HexFormat.of().formatHex(hash, 0, HALF / 2);
     }
 
     /** A client's key has no space. A repetition gets the same id, also after the database has gone back. */

@@ -38,6 +38,12 @@ public interface SaleStore {
 
     Optional<Sale> find(String id);
 
+    /** The sales of all shops that have an order number. */
+    List<Sale> withOrder(BlockHash network, String order);
+
+    /** The sales that have a refund with an idempotency key. */
+    List<Sale> withRefundKey(BlockHash network, String key);
+
     /** Records the transfer that gives the earned points. If the sale was cancelled, they are taken back. */
     void earn(String id, TransferId transfer);
 

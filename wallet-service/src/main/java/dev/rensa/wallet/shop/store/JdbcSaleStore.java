@@ -1,6 +1,7 @@
 package dev.rensa.wallet.shop.store;
 
 import dev.rensa.protocol.crypto.BlockHash;
+import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.service.database.Database;
 import dev.rensa.service.database.Lookup;
 import dev.rensa.service.database.Sql;
@@ -87,6 +88,31 @@ public final class JdbcSaleStore implements SaleStore {
     @Override
     public Optional<Sale> find(String id) {
         return byId.first(id).map(it -> it.hasRefunds() ? withRefunds(it.sale(), refundsOf(id)) : it.sale());
+    }
+
+    /** The query steps from shop to shop, because an index of order numbers would slow each sale. */
+    @Override
+    public List<Sale> withOrder(BlockHash network, String order) {
+        List<String> ids = database.query("""
+WITH RECURSIVE shops (shop) AS (SELECT MIN(shop) FROM sale UNION ALL
+SELECT (SELECT MIN(sale.shop) FROM sale WHERE sale.shop > shops.shop) FROM shops WHERE shop IS NOT NULL)
+SELECT shop FROM shops WHERE shop IS NOT NULL""", row -> Sale.id(network, PublicKey.fromHex(row.getString(1)), order));
+        return database.textsAmong("SELECT id FROM sale WHERE id IN ", List.of(), ids).stream()
+                .flatMap(id -> find(id).stream())
+                .toList();
+    }
+
+    @Override
+    public List<Sale> withRefundKey(BlockHash network, String key) {
+        return database
+                .query(
+                        "SELECT sale_id FROM sale_refund WHERE substr(id, 17) = ?",
+                        row -> row.getString(1),
+                        SaleRefund.endOfId(key))
+                .stream()
+                .flatMap(id -> find(id).stream())
+                .filter(sale -> sale.terms().network().equals(network))
+                .toList();
     }
 
     private List<SaleRefund> refundsOf(String id) {

@@ -30,6 +30,10 @@ public final class IndexReader {
         this.dialect = dialect;
     }
 
+    Dialect dialect() {
+        return dialect;
+    }
+
     /** A table that is read through an index. PostgreSQL finds the index by itself. */
     String through(String table, String index) {
         return dialect == Dialect.SQLITE ? table + " INDEXED BY " + index : table;

@@ -3,6 +3,7 @@ package dev.rensa.wallet.store.search;
 import dev.rensa.protocol.asset.AssetId;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.service.books.BookPeriod;
+import dev.rensa.service.database.Sql;
 import dev.rensa.wallet.listing.PaymentFilter;
 import dev.rensa.wallet.received.ReceivedPayment;
 import dev.rensa.wallet.received.ReceivedState;
@@ -14,6 +15,7 @@ import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.NavigableSet;
+import java.util.Optional;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
@@ -52,12 +54,36 @@ public final class ReceivedSearch {
 
     /** The latest payments first. */
     public List<ReceivedPayment> page(int limit) throws SQLException {
-        List<byte[]> ids = ids(limit).stream().map(HexFormat.of()::parseHex).toList();
-        return reader
-                .rows(ReceivedRows.SELECT + ReceivedRows.BY_ID, List.of(filter.network()), ids, ReceivedRows::read)
-                .stream()
-                .sorted(ORDER.reversed())
-                .toList();
+        NavigableSet<ReceivedPayment> page = new TreeSet<>(ORDER.reversed());
+        page.addAll(read(ids(limit)));
+        Optional<MarkedMemos> marked = MarkedMemos.of(filter);
+        if (marked.isPresent()) {
+            page.addAll(showing(marked.get(), limit));
+        }
+        return page.stream().limit(limit).toList();
+    }
+
+    /** The latest payments whose memos match without their marks. There can be more than the limit. */
+    private List<ReceivedPayment> showing(MarkedMemos memos, int limit) throws SQLException {
+        NavigableSet<Place> places = new TreeSet<>(PLACES.reversed());
+        for (Source source :
+                List.of(payments(memos.index(TABLE), memos.ofColumn(reader.dialect())), terms(memos.ofTerms()))) {
+            places.addAll(places(
+                    source, withFilters(withRange(source.where(), List.of(), List.of()), filter.withoutMemo()), ""));
+        }
+        List<ReceivedPayment> found = new ArrayList<>();
+        for (List<String> ids : Sql.chunks(places.stream().map(Place::id).toList())) {
+            if (found.size() < limit) {
+                read(ids).stream().filter(memos::isShownBy).forEach(found::add);
+            }
+        }
+        return found;
+    }
+
+    private List<ReceivedPayment> read(List<String> hexIds) throws SQLException {
+        List<byte[]> ids = hexIds.stream().map(HexFormat.of()::parseHex).toList();
+        return reader.rows(
+                ReceivedRows.SELECT + ReceivedRows.BY_ID, List.of(filter.network()), ids, ReceivedRows::read);
     }
 
     private List<String> ids(int limit) throws SQLException {
@@ -86,17 +112,24 @@ public final class ReceivedSearch {
         List<Source> selective = isSmall ? List.of() : selective();
         NavigableSet<Place> places = new TreeSet<>(PLACES.reversed());
         for (Source source : selective.isEmpty() ? byOwner() : selective) {
-            places.addAll(reader.query(
-                    "SELECT chain, height, position, id FROM " + source.from(),
-                    withFilters(withRange(source.where(), lowest, highest)),
-                    " ORDER BY chain DESC, height DESC, position DESC, id DESC LIMIT " + limit,
-                    row -> new Place(
-                            row.getInt(1),
-                            row.getLong(2),
-                            row.getInt(3),
-                            HexFormat.of().formatHex(row.getBytes(4)))));
+            places.addAll(places(
+                    source,
+                    withFilters(withRange(source.where(), lowest, highest), filter),
+                    " ORDER BY chain DESC, height DESC, position DESC, id DESC LIMIT " + limit));
         }
         return places.stream().limit(limit).map(Place::id).toList();
+    }
+
+    private List<Place> places(Source source, Conditions where, String end) throws SQLException {
+        return reader.query(
+                "SELECT chain, height, position, id FROM " + source.from(),
+                where,
+                end,
+                row -> new Place(
+                        row.getInt(1),
+                        row.getLong(2),
+                        row.getInt(3),
+                        HexFormat.of().formatHex(row.getBytes(4))));
     }
 
     private boolean hasFewPayments() throws SQLException {
@@ -181,11 +214,13 @@ public final class ReceivedSearch {
     }
 
     /** SQLite keeps the order of a cross join. */
+    private Source terms(Conditions where) {
+        return new Source("received_term CROSS JOIN " + reader.through(TABLE, "sqlite_autoindex_received_1"), where);
+    }
+
     private List<Source> byTerm(SearchTerm term, Object value) {
         Source rows = payments("received_by_" + term.column(), IndexReader.indexed(term, value));
-        Source further = new Source(
-                "received_term CROSS JOIN " + reader.through(TABLE, "sqlite_autoindex_received_1"),
-                new Conditions().and("term = ? AND id = payment", term.of(value)));
+        Source further = terms(new Conditions().and("term = ? AND id = payment", term.of(value)));
         return filter.assets().withAssets() ? List.of(rows, further) : List.of(rows);
     }
 
@@ -206,8 +241,8 @@ public final class ReceivedSearch {
         return lowest.isEmpty() ? where : where.and("(chain, height) >= (?, ?)", lowest);
     }
 
-    private Conditions withFilters(Conditions where) {
-        return IndexReader.matching(inPeriod(where), TABLE, filter)
+    private Conditions withFilters(Conditions where, PaymentFilter wanted) {
+        return IndexReader.matching(inPeriod(where), TABLE, wanted)
                 .ifGiven("recipient = ?", account)
                 .ifGiven("state = ?", filter.state());
     }

@@ -2,21 +2,27 @@ package dev.rensa.wallet.store.search;
 
 import dev.rensa.protocol.asset.AssetId;
 import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.service.database.Dialect;
+import dev.rensa.service.database.Sql;
 import dev.rensa.wallet.listing.PaymentFilter;
+import dev.rensa.wallet.listing.PaymentLists;
 import dev.rensa.wallet.store.record.NetworkNumbers;
 import dev.rensa.wallet.store.record.SearchTerm;
+import dev.rensa.wallet.store.record.TransferFlag;
 import dev.rensa.wallet.store.record.TransferRows;
 import dev.rensa.wallet.transfer.LostTransfer;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferId;
 import dev.rensa.wallet.transfer.TransferState;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.NavigableSet;
+import java.util.Optional;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
@@ -24,6 +30,7 @@ import org.jspecify.annotations.Nullable;
 public final class TransferSearch {
 
     private static final int ID_DIGITS = 32;
+    private static final TransferId LOWEST = TransferId.lowestAt(0);
     private static final String PRIMARY_KEY = "sqlite_autoindex_sent_1";
 
     /**
@@ -46,25 +53,103 @@ public final class TransferSearch {
         this.withPayouts = withPayouts;
     }
 
-    /** The latest transfers before one, the latest first. */
-    public List<Transfer> page(@Nullable TransferId before, int limit) throws SQLException {
+    /**
+     * Returns the latest transfers before one, the latest first.
+     *
+     * @param delayed adds the delayed transfers of these blocks, whenever they were accepted
+     */
+    public List<Transfer> page(@Nullable TransferId before, PaymentLists.@Nullable Heights delayed, int limit)
+            throws SQLException {
         TransferId first = TransferId.lowestAt(filter.period().fromMillis());
         TransferId until = TransferId.lowestAt(filter.period().untilMillis());
-        TransferId end = before == null ? until : Collections.min(List.of(before, until));
+        TransferId cursor = before == null ? TransferId.lowestAt(Long.MAX_VALUE) : before;
+        NavigableSet<Transfer> page =
+                new TreeSet<>(Comparator.comparing(Transfer::id).reversed());
         NavigableSet<TransferId> ids = new TreeSet<>(Comparator.reverseOrder());
         for (Source source : sources()) {
-            String id = source.id();
-            ids.addAll(reader.query(
-                    "SELECT " + id + " FROM " + source.from(),
-                    withFilters(source.where()
-                            .and(id + " >= ? AND " + id + " < ?", TransferRows.key(first), bound(end.value()))),
-                    " ORDER BY " + id + " DESC LIMIT " + limit,
-                    row -> TransferRows.id(row.getBytes(1))));
+            ids.addAll(ids(source, filter, first, Collections.min(List.of(cursor, until)), limit));
         }
-        List<byte[]> page = TransferRows.keys(ids.stream().limit(limit).toList());
-        return reader.rows(TransferRows.SELECT + " WHERE id", List.of(), page, TransferRows::read).stream()
-                .sorted(Comparator.comparing(Transfer::id).reversed())
-                .toList();
+        if (delayed != null) {
+            // The expression keeps PostgreSQL from reading all transfers in the order of their ids.
+            Source inBlocks = new Source(reader.through("sent", "sent_delayed"), "substr(id, 1)", new Conditions());
+            for (Source source : idempotencyKey == null ? List.of(inBlocks) : byKey(idempotencyKey)) {
+                ids.addAll(ids(delayedIn(source, delayed), filter, LOWEST, cursor, limit));
+            }
+        }
+        page.addAll(read(ids.stream().limit(limit).toList()));
+
+        Optional<MarkedMemos> marked = MarkedMemos.of(filter);
+        if (marked.isPresent()) {
+            NavigableSet<TransferId> candidates = new TreeSet<>(Comparator.reverseOrder());
+            for (Source source : markedSources(marked.get())) {
+                candidates.addAll(ids(source, filter.withoutMemo(), first, Collections.min(List.of(cursor, until)), 0));
+            }
+            if (delayed != null) {
+                for (Source source : markedSources(marked.get())) {
+                    candidates.addAll(ids(delayedIn(source, delayed), filter.withoutMemo(), LOWEST, cursor, 0));
+                }
+            }
+            page.addAll(showing(marked.get(), List.copyOf(candidates), limit));
+        }
+        return page.stream().limit(limit).toList();
+    }
+
+    /** The highest ids in a range. The limit 0 returns all, in no particular order. */
+    private List<TransferId> ids(Source source, PaymentFilter wanted, TransferId first, TransferId end, int limit)
+            throws SQLException {
+        String id = source.id();
+        Conditions where =
+                source.where().and(id + " >= ? AND " + id + " < ?", TransferRows.key(first), bound(end.value()));
+        return reader.query(
+                "SELECT " + id + " FROM " + source.from(),
+                withFilters(where, wanted),
+                limit == 0 ? "" : " ORDER BY " + id + " DESC LIMIT " + limit,
+                row -> TransferRows.id(row.getBytes(1)));
+    }
+
+    private List<Transfer> read(List<TransferId> ids) throws SQLException {
+        return reader.rows(TransferRows.SELECT + " WHERE id", List.of(), TransferRows.keys(ids), TransferRows::read);
+    }
+
+    /**
+     * The condition of the index {@code sent_delayed}: the transfer was found in an earlier block after a restore, or has
+     * changed over an hour after its acceptance. An id begins with the time of the acceptance. With CASE, PostgreSQL expects few rows.
+     */
+    public static String isDelayedSql(Dialect dialect) {
+        String anHourEarlier = dialect == Dialect.SQLITE
+                ? "unhex(printf('%012x', max(updated_at - 3600000, 0)))"
+                : "substr(int8send(GREATEST(updated_at - 3600000, 0)), 3)";
+        return "height IS NOT NULL AND CASE WHEN " + TransferFlag.WAS_RECOGNISED.isSetSql() + " OR sent.id < "
+                + anHourEarlier + " THEN 1 ELSE 0 END = 1";
+    }
+
+    private Source delayedIn(Source source, PaymentLists.Heights heights) {
+        Conditions where = source.where()
+                .and(isDelayedSql(reader.dialect()))
+                .and("height >= ? AND height < ?", heights.first(), heights.end());
+        return new Source(source.from(), source.id(), where);
+    }
+
+    private List<Source> markedSources(MarkedMemos memos) {
+        return idempotencyKey != null
+                ? byKey(idempotencyKey)
+                : List.of(
+                        new Source(
+                                reader.through("sent", memos.index("sent")),
+                                "substr(id, 1)",
+                                memos.ofColumn(reader.dialect())),
+                        terms(memos.ofTerms()));
+    }
+
+    /** Takes the candidates in the order of the list. There can be more results than the limit. */
+    private List<Transfer> showing(MarkedMemos memos, List<TransferId> candidates, int limit) throws SQLException {
+        List<Transfer> found = new ArrayList<>();
+        for (List<TransferId> ids : Sql.chunks(candidates)) {
+            if (found.size() < limit) {
+                read(ids).stream().filter(memos::isShownBy).forEach(found::add);
+            }
+        }
+        return found;
     }
 
     /** Bytes that have the same ids below them as a cursor has. The API accepts any number of digits and hyphens. */
@@ -111,9 +196,12 @@ public final class TransferSearch {
                     transfers("sent_open", new Conditions().and(TransferRows.OPEN)),
                     transfers("sent_unpaid", new Conditions().and(TransferRows.UNPAID)));
         }
-        if (state != null && TransferState.ofCode(state) != TransferState.FINAL) {
+        if (state != null && !state.equals(TransferState.FINAL.code())) {
+            boolean isOpen = state.equals(PaymentFilter.OPEN)
+                    || (!state.equals(PaymentFilter.UNPAID)
+                            && TransferState.ofCode(state).isOpen());
             return List.of(
-                    TransferState.ofCode(state).isOpen()
+                    isOpen
                             ? transfers("sent_open", new Conditions().and(TransferRows.OPEN))
                             : transfers("sent_unpaid", new Conditions().and(TransferRows.UNPAID)));
         }
@@ -140,12 +228,13 @@ public final class TransferSearch {
     }
 
     /** SQLite keeps the order of a cross join. */
+    private Source terms(Conditions where) {
+        return new Source("sent_term CROSS JOIN " + reader.through("sent", PRIMARY_KEY), "payment", where);
+    }
+
     private List<Source> byTerm(SearchTerm term, Object value) {
         Source rows = transfers("sent_by_" + term.column(), IndexReader.indexed(term, value));
-        Source further = new Source(
-                "sent_term CROSS JOIN " + reader.through("sent", PRIMARY_KEY),
-                "payment",
-                new Conditions().and("term = ? AND id = payment", term.of(value)));
+        Source further = terms(new Conditions().and("term = ? AND id = payment", term.of(value)));
         return filter.assets().withAssets() ? List.of(rows, further) : List.of(rows);
     }
 
@@ -157,12 +246,16 @@ public final class TransferSearch {
         return LostTransfer.FILTER.equals(filter.state());
     }
 
-    private Conditions withFilters(Conditions where) {
-        IndexReader.matching(where, "sent", filter);
+    private Conditions withFilters(Conditions where, PaymentFilter wanted) {
+        IndexReader.matching(where, "sent", wanted);
         if (isForLost()) {
             where.and(
                     "(reason_code = ? OR (" + TransferRows.OPEN + " AND " + LostRows.WAS_FINAL + "))",
                     LostTransfer.REASON);
+        } else if (PaymentFilter.OPEN.equals(filter.state())) {
+            where.and(TransferRows.OPEN);
+        } else if (PaymentFilter.UNPAID.equals(filter.state())) {
+            where.and(TransferRows.UNPAID);
         } else {
             where.ifGiven("state = ?", filter.state());
         }

@@ -90,7 +90,20 @@ public final class WalletSearch {
         return found;
     }
 
-    private Conditions common() {
+    /** Whether a search for this prefix finds a wallet. SQL ignores only the case of ASCII letters. */
+    static boolean begins(Wallet wallet, String prefix) {
+        String ownReference = wallet.reference();
+        return lowerAscii(wallet.label()).startsWith(lowerAscii(prefix))
+                || (ownReference != null && ownReference.startsWith(prefix));
+    }
+
+    private static String lowerAscii(String text) {
+        StringBuilder lower = new StringBuilder();
+        text.chars().forEach(each -> lower.append((char) (each < 0x80 ? Character.toLowerCase(each) : each)));
+        return lower.toString();
+    }
+
+    Conditions common() {
         return new Conditions()
                 .among("id", query.among())
                 .ifGiven("reference IS NOT NULL AND " + reference + " = ?", query.reference())

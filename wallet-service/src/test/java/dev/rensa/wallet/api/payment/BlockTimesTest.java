@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -28,8 +29,19 @@ class BlockTimesTest {
                     BlockTimes.Span span = new BlockTimes.Span(BookPeriod.parse(each, each, null), reach.toMillis());
                     return millis >= span.accepted().fromMillis()
                             && millis < span.accepted().untilMillis()
-                            && span.contains(millis, block == null ? null : block.toEpochMilli());
+                            && span.contains(millis, block == null ? null : block.toEpochMilli(), () -> false);
                 })
                 .containsExactly(month);
+    }
+
+    @Test
+    void shouldCountADelayedTransferByItsBlock() {
+        long accepted = Instant.parse("2027-01-10T12:00:00Z").toEpochMilli();
+        long block = Instant.parse("2027-02-10T12:00:00Z").toEpochMilli();
+
+        assertThat(List.of("2027-01", "2027-02"))
+                .filteredOn(each -> new BlockTimes.Span(BookPeriod.parse(each, each, null), 1)
+                        .contains(accepted, block, () -> true))
+                .containsExactly("2027-02");
     }
 }

@@ -94,6 +94,22 @@ class UndoStoryTest {
     }
 
     @Test
+    void shouldFindASaleByItsOrderNumberAndARefundByItsKey() {
+        Sale sale = cafe.sell("coat", 100, 0);
+        String refund = cafe.refund("coat", 30L, null, "return-7").id();
+
+        assertThat(cafe.shop.store.withOrder(cafe.chain.network(), "coat"))
+                .map(Sale::terms)
+                .containsExactly(sale.terms());
+        assertThat(cafe.shop.store.withRefundKey(cafe.chain.network(), "return-7"))
+                .map(each -> each.refundWithKey("return-7").orElseThrow().id())
+                .containsExactly(refund);
+        assertThat(cafe.shop.store.withRefundKey(cafe.chain.network(), "return-8"))
+                .isEmpty();
+        assertThat(cafe.shop.store.withOrder(cafe.chain.network(), "hat")).isEmpty();
+    }
+
+    @Test
     void shouldExchangeLotsOnlyForTheSalesBeforeAReturn() {
         cafe.sell("first", 100, 100);
         cafe.sell("second", 500, 0);

@@ -9,6 +9,7 @@ import dev.rensa.protocol.crypto.TransactionId;
 import dev.rensa.protocol.money.Amount;
 import dev.rensa.protocol.transaction.AssetOperation;
 import dev.rensa.protocol.transaction.AssetOperation.Issue;
+import dev.rensa.protocol.transaction.ShopMark;
 import dev.rensa.service.database.Sql;
 import dev.rensa.wallet.asset.OperationList;
 import dev.rensa.wallet.asset.ReceivedAssets;
@@ -48,6 +49,11 @@ final class SearchRows {
 
     private static final List<Integer> PAYMENTS =
             IntStream.rangeClosed(1, SearchTest.ROWS).boxed().toList();
+
+    /** Its block comes two hours after its acceptance. */
+    static final int DELAYED = 77;
+
+    private static final String REFUND_ID = "9f".repeat(16);
 
     private SearchRows() {}
 
@@ -117,7 +123,7 @@ final class SearchRows {
                 new TransferId(transferId(n)),
                 new Transfer.Payer(SearchTest.NETWORK, wallet(n), 0, key(0)),
                 new Transfer.Request(Transfer.PAYMENT, order, "key-" + n, "h", null, n),
-                new Transfer.Status(TransferState.ofCode(state(n, "failed")), 1, n, null, 0),
+                new Transfer.Status(TransferState.ofCode(state(n, "failed")), 1, n == DELAYED ? 7_200_000 : n, null, 0),
                 new Transfer.Signing((long) n, null, List.of()),
                 n % 500 == 1 ? null : new FollowedBlock(n, BlockHash.ZERO));
     }
@@ -154,8 +160,16 @@ final class SearchRows {
 
     private static List<AssetOperation> operations(int n) {
         return List.of(
-                new Issue(POINT.id(), key(n), Day.NEVER, 1, memo(n)),
-                new Issue(POINT.id(), key(n), Day.NEVER, 1, "line " + n));
+                new AssetOperation.Refund(POINT.id(), key(n), key(0), TransactionId.ZERO, Day.NEVER, 1, memo(n)),
+                new Issue(POINT.id(), key(n), Day.NEVER, 1, "line " + n),
+                new Issue(POINT.id(), key(n), Day.NEVER, 1, "bonus " + REFUND_ID),
+                new Issue(POINT.id(), key(n), Day.NEVER, 1, earningMemo(n)),
+                new AssetOperation.Redeem(POINT.id(), key(n), Day.NEVER, 1, "sofa" + n + " part 1 of 3"),
+                new AssetOperation.Reclaim(POINT.id(), key(n), key(0), Day.NEVER, 1, "debt" + n + " " + REFUND_ID));
+    }
+
+    static String earningMemo(int n) {
+        return ShopMark.of(key(0), "till").on("earned" + n);
     }
 
     private static WalletId wallet(int n) {
@@ -163,6 +177,9 @@ final class SearchRows {
     }
 
     private static String memo(int n) {
+        if (isAsset(n)) {
+            return "sale" + n + " " + REFUND_ID;
+        }
         return n % 2 == 0 ? "coffee" : "order " + n;
     }
 

@@ -19,6 +19,7 @@ import dev.rensa.wallet.key.Wallet;
 import dev.rensa.wallet.key.WalletId;
 import dev.rensa.wallet.key.WalletQuery;
 import dev.rensa.wallet.listing.PaymentFilter;
+import dev.rensa.wallet.listing.PaymentLists;
 import dev.rensa.wallet.received.Income;
 import dev.rensa.wallet.received.ReceivedPayment;
 import dev.rensa.wallet.store.JdbcLeaseStore;
@@ -29,6 +30,7 @@ import dev.rensa.wallet.store.WalletDatabase;
 import dev.rensa.wallet.transfer.BlockEffects;
 import dev.rensa.wallet.transfer.FollowedBlock;
 import dev.rensa.wallet.transfer.ReplicaId;
+import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferId;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
@@ -39,6 +41,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.function.IntPredicate;
 import java.util.function.Supplier;
@@ -95,6 +98,7 @@ class SearchTest {
     void fill(@TempDir Path directory) throws SQLException {
         TestDatabase home = database(directory);
         home.open().write(SearchRows::write);
+        new JdbcWalletStore(home.open()).indexNames();
         connection = home.source().getConnection();
         Connection kept = (Connection) Proxy.newProxyInstance(
                 getClass().getClassLoader(), new Class<?>[] {Connection.class}, (_, method, arguments) -> {
@@ -140,6 +144,49 @@ class SearchTest {
     }
 
     @Test
+    void shouldFindWalletsByTheirWordsAmongManyAlike() {
+        assertThat(wallets(ALL, null, null, "４９８ ｃｕｓｔ")).hasSize(11).doesNotHaveDuplicates();
+        assertThat(wallets(ALL, null, null, "REF-17 1700")).containsExactly("w1700");
+        assertThat(wallets(ALL, null, null, "customer nobody")).isEmpty();
+        assertThat(wallets(SHOP, null, null, "ｃｕｓｔｏｍｅｒ")).containsExactly("w0");
+
+        JdbcWalletStore store = new JdbcWalletStore(database);
+        List<Wallet> first = cheaply(() -> store.search(new WalletQuery(ALL, null, null, "ｃｕｓｔ", null, 0, 2 * PAGE)));
+        assertThat(store.search(new WalletQuery(ALL, null, null, "ｃｕｓｔ ref", first.get(PAGE - 1), 0, PAGE)))
+                .isEqualTo(first.subList(PAGE, 2 * PAGE));
+    }
+
+    @Test
+    void shouldFindPaymentsByTheMemosThatTheyShow() {
+        for (List<String> wallets : List.of(ALL, SHOP)) {
+            for (String memo : List.of("sale103", "debt103", "sofa103", "earned103", SearchRows.earningMemo(103))) {
+                transfers(filter(wallets, AssetChoice.EVERYTHING, memo, null, null), n -> n == 103);
+                received(filter(wallets, AssetChoice.EVERYTHING, memo, null, null), n -> n == 103);
+            }
+            for (String partOfAMemo : List.of("bonus", "order", "line")) {
+                transfers(filter(wallets, AssetChoice.EVERYTHING, partOfAMemo, null, null), _ -> false);
+                received(filter(wallets, AssetChoice.EVERYTHING, partOfAMemo, null, null), _ -> false);
+            }
+            transfers(filter(wallets, AssetChoice.EVERYTHING, "sale103", "failed", null), _ -> false);
+        }
+    }
+
+    @Test
+    void shouldFindADelayedTransferByItsBlock() {
+        JdbcPaymentLists lists = new JdbcPaymentLists(database);
+        PaymentLists.Heights blocks = new PaymentLists.Heights(1, ROWS);
+        TransferId delayed = new TransferId(SearchRows.transferId(SearchRows.DELAYED));
+
+        for (String key : Arrays.asList(null, "key-" + SearchRows.DELAYED)) {
+            assertThat(cheaply(() -> lists.transfers(between(ALL, ROWS + 1, ROWS + 2), key, true, null, blocks, PAGE)))
+                    .extracting(Transfer::id)
+                    .containsExactly(delayed);
+        }
+        assertThat(lists.isDelayed(delayed)).isTrue();
+        assertThat(lists.isDelayed(new TransferId(SearchRows.transferId(3)))).isFalse();
+    }
+
+    @Test
     void shouldFilterTransfers() {
         for (List<String> wallets : List.of(ALL, SHOP)) {
             transfers(filter(wallets, AssetChoice.COINS, "order 17", null, null), n -> n == 17);
@@ -147,6 +194,8 @@ class SearchTest {
             transfers(filter(wallets, AssetChoice.EVERYTHING, "line 103", null, null), n -> n == 103);
             transfers(filter(wallets, AssetChoice.COINS, null, "failed", null), n -> n % 500 == 1);
             transfers(filter(wallets, AssetChoice.COINS, null, "mined", null), n -> n % 500 == 2);
+            transfers(filter(wallets, AssetChoice.COINS, null, "open", null), n -> n % 500 == 2);
+            transfers(filter(wallets, AssetChoice.COINS, null, "unpaid", null), n -> n % 500 == 1);
             transfers(filter(wallets, AssetChoice.COINS, null, null, SearchRows.key(17)), n -> n == 17);
             transfers(filter(wallets, AssetChoice.EVERYTHING, null, null, SearchRows.key(103)), n -> n == 103);
             transfers(filter(wallets, AssetChoice.only(POINT), null, null, null), SearchRows::isAsset);
@@ -245,7 +294,8 @@ class SearchTest {
             size = all.size();
             WalletQuery query =
                     new WalletQuery(among, reference, label, prefix, all.isEmpty() ? null : all.getLast(), 0, 1);
-            all.addAll(cheaply(() -> new JdbcWalletStore(database).list(query)));
+            JdbcWalletStore store = new JdbcWalletStore(database);
+            all.addAll(cheaply(() -> prefix == null ? store.list(query) : store.search(query)));
         }
         return all.stream().map(wallet -> wallet.id().value()).toList();
     }
