@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 /** Reads events by their numbers: the steps of payments, and the divergences from the ledger. */
 @Singleton
 public final class JdbcTransferFeed implements TransferFeed {
-    /** The log is read in parts of so many numbers, until a page is full. */
+    /** The log is read in parts until a page is full. The first part is as long as the page, and later ones grow to this. */
     private static final int WINDOW = 2_048;
 
     private final Database database;
@@ -77,8 +77,9 @@ public final class JdbcTransferFeed implements TransferFeed {
             throws SQLException {
         PaymentEvents events = new PaymentEvents(sql, wallet);
         List<Notice> found = new ArrayList<>();
-        for (long read = above; read < upTo && found.size() < limit; ) {
-            long end = read + Math.min(WINDOW, upTo - read);
+        int window = limit;
+        for (long read = above; read < upTo && found.size() < limit; window = Math.min(4 * window, WINDOW)) {
+            long end = read + Math.min(window, upTo - read);
             // Only the rows know their wallets.
             List<Map.Entry<Long, LogEntry>> entries = EventLog.between(sql, read, end).entrySet().stream()
                     .filter(each -> isWanted.test(each.getValue()))

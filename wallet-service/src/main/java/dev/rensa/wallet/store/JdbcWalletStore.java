@@ -231,11 +231,17 @@ public final class JdbcWalletStore implements WalletStore {
         sql.update("DELETE FROM account WHERE public_key = ?", key);
         String id = watcher.get().wallet().value();
         sql.update(
-                "UPDATE received SET wallet_id = ?, account_index = ? WHERE wallet_id = ? AND account_index = ?",
+                "UPDATE received SET watcher_id = wallet_id, watcher_index = account_index, wallet_id = ?, account_index = ?"
+                        + " WHERE wallet_id = ? AND account_index = ?",
                 account.wallet().value(),
                 account.index(),
                 id,
                 watcher.get().index());
+        // The events so far keep naming the watcher. The rows are locked now, so no further event can come between.
+        sql.update(
+                "UPDATE received SET watched_until = (SELECT last FROM event_counter) WHERE wallet_id = ? AND account_index = ? AND watcher_id IS NOT NULL",
+                account.wallet().value(),
+                account.index());
         String unlessItWatchesMore = " AND NOT EXISTS (SELECT 1 FROM account WHERE account.wallet_id = ?)";
         for (String table : List.of("policy_recipient", "policy_spend", "policy")) {
             sql.update("DELETE FROM " + table + " WHERE wallet_id = ?" + unlessItWatchesMore, id, id);

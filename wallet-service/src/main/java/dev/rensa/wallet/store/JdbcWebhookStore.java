@@ -111,6 +111,12 @@ public final class JdbcWebhookStore implements WebhookStore {
     }
 
     @Override
+    public boolean hasTarget(String id, URI url, String sealedSecret) {
+        String query = "SELECT 1 FROM webhook WHERE id = ? AND url = ? AND sealed_secret = ?";
+        return database.number(query, id, url.toString(), sealedSecret) == 1;
+    }
+
+    @Override
     public void plan(Webhook webhook, List<Long> sequences, long position, long nowMillis) {
         database.write(sql -> {
             String move = "UPDATE webhook SET position = ? WHERE id = ? AND position = ?";

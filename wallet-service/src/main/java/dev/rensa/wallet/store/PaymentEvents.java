@@ -2,12 +2,12 @@ package dev.rensa.wallet.store;
 
 import dev.rensa.protocol.crypto.Hash;
 import dev.rensa.protocol.crypto.Sha256;
-import dev.rensa.protocol.transaction.AssetTransaction;
 import dev.rensa.service.database.Sql;
 import dev.rensa.wallet.asset.Obstacle;
 import dev.rensa.wallet.key.WalletId;
 import dev.rensa.wallet.received.ReceivedPayment;
 import dev.rensa.wallet.store.record.LogEntry;
+import dev.rensa.wallet.store.record.PaidPlan;
 import dev.rensa.wallet.store.record.ReceivedRows;
 import dev.rensa.wallet.store.record.ReceivedStep;
 import dev.rensa.wallet.store.record.StoredTransfer;
@@ -20,7 +20,6 @@ import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferEvent;
 import dev.rensa.wallet.transfer.TransferId;
 import dev.rensa.wallet.transfer.TransferNotice;
-import dev.rensa.wallet.transfer.TransferState;
 import java.nio.charset.StandardCharsets;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -46,7 +45,10 @@ final class PaymentEvents {
     /** Adds the number of resets that the network had before the transfer. */
     private static final String SELECT_SENT = "SELECT " + TransferRows.SELECTED
             + ", COALESCE(resets_before, (SELECT resets FROM network JOIN network_number AS known"
-            + " ON known.hash = unhex(network.hash) WHERE known.number = sent.network), 0) AS resets FROM sent";
+            + " ON known.hash = unhex(network.hash) WHERE known.number = sent.network), 0) AS resets, former_plans FROM sent";
+
+    private static final String SELECT_RECEIVED =
+            "SELECT " + ReceivedRows.SELECTED + ", watcher_id, watcher_index, watched_until FROM received";
 
     private final Sql sql;
     private final @Nullable WalletId wallet;
@@ -72,25 +74,28 @@ final class PaymentEvents {
         return Stream.concat(
                         read(
                                 SELECT_SENT,
+                                "wallet_id || ''",
                                 TransferRows.keys(sent.keySet()),
                                 row -> ofTransfer(
                                         row, sent.getOrDefault(TransferRows.id(row.getBytes("id")), Map.of()))),
                         read(
-                                ReceivedRows.SELECT,
+                                SELECT_RECEIVED,
+                                "wallet_id || '', watcher_id",
                                 received.keySet(),
                                 row -> ofReceived(row, received.getOrDefault(Hash.of(row.getBytes("id")), Map.of()))))
                 .toList();
     }
 
     /** The concatenation keeps the planner from reading all payments of the wallet. */
-    private Stream<Notice> read(String select, Collection<?> ids, Sql.RowMapper<List<Notice>> mapper)
+    private Stream<Notice> read(
+            String select, String walletColumns, Collection<?> ids, Sql.RowMapper<List<Notice>> mapper)
             throws SQLException {
         if (ids.isEmpty()) {
             return Stream.empty();
         }
         Conditions where = new Conditions()
                 .and("id IN " + Sql.placeholders(ids.size()), ids)
-                .ifGiven("wallet_id || '' = ?", wallet == null ? null : wallet.value());
+                .ifGiven("? IN (" + walletColumns + ")", wallet == null ? null : wallet.value());
         return sql.queryWithFreshPlan(select + where.where(), mapper, where.parameters()).stream()
                 .flatMap(List::stream);
     }
@@ -99,6 +104,7 @@ final class PaymentEvents {
         StoredTransfer stored = TransferRows.readWithHistory(row);
         Transfer transfer = stored.transfer();
         String subject = subject(transfer, row.getLong("resets"));
+        byte[] formerPlans = row.getBytes("former_plans");
         List<Notice> notices = new ArrayList<>();
         entries.forEach((number, entry) -> {
             List<TransferEvent> alike = stored.history().stream()
@@ -108,21 +114,20 @@ final class PaymentEvents {
             String name = entry.hasTimedId()
                     ? name(transfer.id().value(), step.version(), step.atMillis())
                     : name(subject, step.state().code(), alike.size() - 1);
-            notices.add(notice(number, transfer, step, name));
+            notices.add(notice(number, transfer, step, name, formerPlans));
         });
         return notices;
     }
 
     /** From its block on, a transfer of assets shows the operations that were paid. */
-    private static TransferNotice notice(long number, Transfer transfer, TransferEvent step, String name) {
+    private static TransferNotice notice(
+            long number, Transfer transfer, TransferEvent step, String name, byte @Nullable [] formerPlans) {
         Order order = transfer.order();
         List<Obstacle> obstacles = List.of();
-        boolean isInBlock = step.state() == TransferState.MINED || step.state() == TransferState.FINAL;
-        if (isInBlock
-                && order instanceof Order.Assets assets
-                && transfer.transaction() instanceof AssetTransaction paid) {
+        if (PaidPlan.isShownIn(step.state()) && order instanceof Order.Assets assets) {
+            PaidPlan paid = PaidPlan.at(step.version(), transfer, formerPlans);
             order = paid.operations().isEmpty() ? order : assets.withPlan(paid.operations());
-            obstacles = transfer.signing().obstacles();
+            obstacles = paid.obstacles();
         }
         return new TransferNotice(
                 number,
@@ -154,13 +159,16 @@ final class PaymentEvents {
                 .formatHex(Sha256.taggedHash(SUBJECT_TAG, request.getBytes(StandardCharsets.UTF_8)), 0, SUBJECT_BYTES);
     }
 
-    private static List<Notice> ofReceived(ResultSet row, Map<Long, LogEntry.Received> entries) throws SQLException {
+    private List<Notice> ofReceived(ResultSet row, Map<Long, LogEntry.Received> entries) throws SQLException {
         List<Notice> notices = new ArrayList<>();
         for (Map.Entry<Long, LogEntry.Received> each : entries.entrySet()) {
             LogEntry.Received entry = each.getValue();
             ReceivedStep step = entry.step();
-            ReceivedPayment payment = ReceivedRows.read(row, step);
-            if (payment.network().equals(entry.network())) {
+            boolean wasWatched = each.getKey() <= row.getLong("watched_until");
+            WalletId owner = new WalletId(row.getString(wasWatched ? "watcher_id" : "wallet_id"));
+            ReceivedPayment payment =
+                    ReceivedRows.read(row, step, owner, row.getInt(wasWatched ? "watcher_index" : "account_index"));
+            if (payment.network().equals(entry.network()) && (wallet == null || wallet.equals(owner))) {
                 String name = entry.hasTimedId()
                         ? name(entry.id().toHex(), step.version(), entry.atMillis())
                         : name(entry.id().toHex(), step.state().code(), repeats(step));

@@ -233,9 +233,12 @@ public final class Dispatcher {
         List<Delivery> others = new ArrayList<>();
         Optional<Webhook.Attempt> last = Optional.empty();
         int failures = failuresOf(webhook);
+        boolean isCurrent = true;
         for (Delivery delivery : claimed) {
             long now = clock.millis();
-            if (last.isPresent() && (now - began > BATCH_MILLIS || failures >= MAX_FAILURES)) {
+            // A correction or a removal holds from its answer on, so each request asks first.
+            isCurrent = isCurrent && store.hasTarget(webhook.id(), target.url(), target.sealedSecret());
+            if (!isCurrent || (last.isPresent() && (now - began > BATCH_MILLIS || failures >= MAX_FAILURES))) {
                 others.add(postponed(delivery, now));
                 continue;
             }
@@ -258,7 +261,7 @@ public final class Dispatcher {
     }
 
     private String send(Webhook webhook, WebhookSecret secret, Delivery delivery) throws InterruptedException {
-        // The account of a received payment may have moved to another wallet since the delivery was planned.
+        // Release 0.7 may have moved the event to another wallet since the delivery was planned.
         TransferFeed.Filter anyWallet = new TransferFeed.Filter(null, null, webhook.types());
         Optional<Notice> notice = feed.after(delivery.sequence() - 1, anyWallet, 1).notices().stream()
                 .filter(each -> each.sequence() == delivery.sequence())

@@ -29,6 +29,9 @@ public interface WebhookStore {
 
     Optional<String> sealedSecret(String id);
 
+    /** Whether a webhook still exists with this URL and this secret. */
+    boolean hasTarget(String id, URI url, String sealedSecret);
+
     /**
      * Atomically creates deliveries and advances the webhook's position. Does nothing if another replica advanced it
      * meanwhile.

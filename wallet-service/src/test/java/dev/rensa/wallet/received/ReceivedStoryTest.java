@@ -18,6 +18,7 @@ import dev.rensa.wallet.key.TestWallets;
 import dev.rensa.wallet.key.Wallet;
 import dev.rensa.wallet.key.WalletId;
 import dev.rensa.wallet.store.JdbcTransferFeed;
+import dev.rensa.wallet.transfer.Notice;
 import dev.rensa.wallet.transfer.NoticeType;
 import dev.rensa.wallet.transfer.ReceivedNotice;
 import dev.rensa.wallet.transfer.TransferFeed;
@@ -285,6 +286,35 @@ class ReceivedStoryTest {
 
         assertThat(store().search(chain.network()))
                 .hasValueSatisfying(search -> assertThat(search.nextHeight()).isEqualTo(SearchProgress.FIRST_HEIGHT));
+    }
+
+    @Test
+    void shouldKeepTheEventsOfAWatcherWhenTheWordsAreImported() throws IOException {
+        Path elsewhere = Files.createDirectory(directory.resolve("elsewhere"));
+        PublicKey key;
+        try (WalletBench other = new WalletBench(elsewhere, chain, List.of(node))) {
+            key = imported(other).accounts().getFirst().key();
+        }
+        WalletId watcher = TestWallets.watch(bench.wallets(), "watching", List.of(WATCHED, key))
+                .id();
+        send(key, 5, "");
+        chain.mine();
+        bench.round();
+        TransferFeed feed = new JdbcTransferFeed(bench.database());
+        List<Notice> before = eventsOf(feed, watcher);
+
+        WalletId owner = imported(bench).id();
+        chain.mine(WalletBench.CONFIRMATIONS);
+        bench.round();
+
+        assertThat(eventsOf(feed, watcher)).hasSize(1).isEqualTo(before);
+        assertThat(eventsOf(feed, null)).hasSize(2).startsWith(before.getFirst());
+        assertThat(eventsOf(feed, owner)).map(Notice::type).containsExactly(NoticeType.RECEIVED_FINAL);
+    }
+
+    private static List<Notice> eventsOf(TransferFeed feed, WalletId wallet) {
+        return feed.after(0, new TransferFeed.Filter(wallet, null, Set.of()), 100)
+                .notices();
     }
 
     @Test

@@ -43,6 +43,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicBoolean;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 import org.junit.jupiter.api.AfterEach;
@@ -50,6 +51,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class DispatcherTest {
 
@@ -227,7 +230,7 @@ class DispatcherTest {
         Webhook webhook = create(EnumSet.of(NoticeType.TRANSFER_FINAL)).webhook();
         CountDownLatch looked = new CountDownLatch(3);
         Dispatcher first = dispatcher(store);
-        Dispatcher second = dispatcher(whoseClaims(looked));
+        Dispatcher second = dispatcher(counting("claim", looked));
         receiver.answer(message -> {
             tellUntil(second, () -> looked.getCount() == 0);
             return 200;
@@ -244,14 +247,14 @@ class DispatcherTest {
         assertThat(told).hasSize(120).isSorted();
     }
 
-    /** A store of a replica of which one knows how often it asked for deliveries and had its answer. */
-    private WebhookStore whoseClaims(CountDownLatch claims) {
+    /** A store that counts the finished calls of one method. */
+    private WebhookStore counting(String name, CountDownLatch calls) {
         return (WebhookStore) Proxy.newProxyInstance(
                 getClass().getClassLoader(), new Class<?>[] {WebhookStore.class}, (proxy, method, arguments) -> {
                     try {
                         Object result = method.invoke(store, arguments);
-                        if (method.getName().equals("claim")) {
-                            claims.countDown();
+                        if (method.getName().equals(name)) {
+                            calls.countDown();
                         }
                         return result;
                     } catch (InvocationTargetException e) {
@@ -358,6 +361,42 @@ class DispatcherTest {
 
         assertThat(stalled).extracting(StalledTaskView::waitingMillis).containsExactly(40_000L);
         assertThat(receiver.messages().getLast().path()).isEqualTo("/moved");
+    }
+
+    /** The correction comes while the first request of a batch waits for its answer. */
+    @ParameterizedTest
+    @ValueSource(strings = {"url", "secret", "removal"})
+    void shouldSendNothingMoreToTheFormerTargetAfterACorrection(String correction) {
+        Webhooks.Created created = create(EnumSet.of(NoticeType.TRANSFER_FINAL));
+        Webhook webhook = created.webhook();
+        AtomicBoolean isFirst = new AtomicBoolean(true);
+        receiver.answer(_ -> {
+            if (isFirst.getAndSet(false)) {
+                switch (correction) {
+                    case "url" -> webhooks.changeUrl(webhook, receiver.url().resolve("/moved"));
+                    case "secret" -> webhooks.replaceSecret(webhook);
+                    default -> webhooks.remove(webhook.id());
+                }
+            }
+            return 204;
+        });
+        CountDownLatch settled = new CountDownLatch(1);
+        pay(4);
+
+        tellUntil(
+                dispatcher(counting("settle", settled)),
+                () -> settled.getCount() == 0 && webhooks.waiting(webhook) == 0);
+
+        assertThat(receiver.messages())
+                .hasSize(correction.equals("removal") ? 1 : 4)
+                .filteredOn(each -> each.path().equals("/hook")
+                        && each.signature()
+                                .equals(created.secret()
+                                        .sign(
+                                                each.id(),
+                                                Long.parseLong(each.timestamp()),
+                                                each.body().getBytes(StandardCharsets.UTF_8))))
+                .hasSize(1);
     }
 
     @Test

@@ -176,9 +176,9 @@ public final class TransferStreams implements AutoCloseable {
             };
         }
 
-        /** False if the listener does not read. */
+        /** False if the listener does not read, or has lost its access while it was waiting. */
         boolean send(Line line) throws InterruptedException {
-            if (!demand.tryAcquire(STALL_SECONDS, TimeUnit.SECONDS)) {
+            if (!demand.tryAcquire(STALL_SECONDS, TimeUnit.SECONDS) || !who.isValid()) {
                 return false;
             }
             emitter.emit(line);

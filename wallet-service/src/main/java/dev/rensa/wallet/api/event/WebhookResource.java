@@ -269,7 +269,8 @@ public class WebhookResource {
 
     private static ProblemException malformedUrl() {
         return ProblemException.malformed("the field `url` must be an http or https URL of at most "
-                + Webhook.MAX_URL_LENGTH + " ASCII characters, without a user, such as https://shop.example/rensa");
+                + Webhook.MAX_URL_LENGTH + " ASCII characters, without a user, such as https://shop.example/rensa."
+                + " Its host may have only letters, digits, hyphens and dots, and no underscore");
     }
 
     private WebhookViews.WebhookView view(Webhook webhook, @Nullable String secret) {

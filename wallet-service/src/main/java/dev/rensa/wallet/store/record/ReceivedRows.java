@@ -23,8 +23,10 @@ public final class ReceivedRows {
             "id, wallet_id, account_index, recipient, amount, operations, request_id, chain, " + PaymentTerms.COLUMNS
                     + ", " + ReceivedStep.COLUMNS;
 
-    public static final String SELECT =
-            "SELECT " + COLUMNS + ", " + NetworkNumbers.HASH + " AS network_hash FROM received";
+    /** The columns that {@link #read} needs. */
+    public static final String SELECTED = COLUMNS + ", " + NetworkNumbers.HASH + " AS network_hash";
+
+    public static final String SELECT = "SELECT " + SELECTED + " FROM received";
 
     /** Takes a network, and needs a comparison for the id. The sum keeps the planner from the indexes of heights. */
     public static final String BY_ID = " WHERE network + 0 = " + NetworkNumbers.OF_HASH + " AND id";
@@ -66,11 +68,12 @@ public final class ReceivedRows {
     }
 
     public static ReceivedPayment read(ResultSet row) throws SQLException {
-        return read(row, ReceivedStep.read(row));
+        return read(row, ReceivedStep.read(row), new WalletId(row.getString("wallet_id")), row.getInt("account_index"));
     }
 
-    /** The payment as it was after a step. */
-    public static ReceivedPayment read(ResultSet row, ReceivedStep step) throws SQLException {
+    /** The payment as it was after a step, in the wallet that had its account then. */
+    public static ReceivedPayment read(ResultSet row, ReceivedStep step, WalletId wallet, int account)
+            throws SQLException {
         PublicKey recipient = PublicKey.of(row.getBytes("recipient"));
         byte[] sender = row.getBytes("counterparty");
         byte[] operations = row.getBytes("operations");
@@ -80,8 +83,8 @@ public final class ReceivedRows {
                 BlockHash.of(row.getBytes("network_hash")),
                 Hash.of(row.getBytes("id")),
                 operations == null ? ofCoins : ReceivedPayment.Kind.ASSETS,
-                new WalletId(row.getString("wallet_id")),
-                row.getInt("account_index"),
+                wallet,
+                account,
                 recipient,
                 sender == null ? null : PublicKey.of(sender),
                 Amount.ofMon(row.getLong("amount")),

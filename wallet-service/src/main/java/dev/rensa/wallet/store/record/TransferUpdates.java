@@ -121,6 +121,7 @@ public final class TransferUpdates {
         Map<TransferId, TransferChange> byId = changes.stream()
                 .collect(Collectors.toMap(change -> change.after().id(), change -> change));
         Map<TransferId, List<@Nullable Object>> values = new HashMap<>();
+        List<List<@Nullable Object>> formerPlans = new ArrayList<>();
         List<Transfer> before = sql.queryWithFreshPlan(
                 TransferRows.SELECT + " WHERE id IN " + Sql.placeholders(byId.size()),
                 row -> {
@@ -130,6 +131,8 @@ public final class TransferUpdates {
                     requireCurrent(transfer.version() == change.storedVersion());
                     values.put(
                             transfer.id(), rewritten(stored, change, PaymentTerms.dictionary(transfer.sender(), row)));
+                    PaidPlan.entryBefore(stored, change.after())
+                            .ifPresent(entry -> formerPlans.add(Sql.values(entry, TransferRows.key(transfer.id()))));
                     return transfer;
                 },
                 TransferRows.keys(byId.keySet()));
@@ -141,6 +144,11 @@ public final class TransferUpdates {
                 changes,
                 change -> Objects.requireNonNull(values.get(change.after().id())));
         requireCurrent(IntStream.of(changed).allMatch(rows -> rows == 1));
+        sql.batch(
+                "UPDATE sent SET former_plans = " + dialect.appendBytes("COALESCE(former_plans, unhex(''))")
+                        + " WHERE id = ?",
+                formerPlans,
+                row -> row);
     }
 
     private static List<@Nullable Object> rewritten(StoredTransfer before, TransferChange change, byte[] dictionary) {

@@ -10,6 +10,10 @@
 /// **Events and the usual sentences of a history are derived.** A row stays in its table for good, so one unique index
 /// guards all idempotency keys, and no work is left for later.
 ///
+/// **An event never changes.** Code that changes a value which events show must keep the former value, as `PaidPlan`
+/// and
+/// the columns `received.watcher_…` do.
+///
 /// **Hashes, keys and ids are bytes.** The other tables have them as hexadecimal text. A join converts them with
 /// `unhex`
 /// and `hex`, which a migration defines for PostgreSQL.

@@ -3,12 +3,18 @@ package dev.rensa.wallet.store.record;
 import static dev.rensa.wallet.store.record.SampleTransfers.REPLICA;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rensa.protocol.crypto.BlockHash;
+import dev.rensa.protocol.crypto.Signature;
+import dev.rensa.protocol.transaction.AssetBody;
+import dev.rensa.protocol.transaction.AssetOperation;
+import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.wallet.fixture.TestDatabase;
 import dev.rensa.wallet.store.JdbcTransferFeed;
 import dev.rensa.wallet.store.JdbcTransferStore;
 import dev.rensa.wallet.store.WalletDatabase;
 import dev.rensa.wallet.transfer.Notice;
 import dev.rensa.wallet.transfer.NoticeType;
+import dev.rensa.wallet.transfer.Order;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferFeed;
 import dev.rensa.wallet.transfer.TransferNotice;
@@ -67,6 +73,41 @@ class TransferHistoryTest {
                     .isEqualTo(SampleTransfers.history(recorded));
         }
         assertThat(events()).map(Notice::name).doesNotHaveDuplicates();
+    }
+
+    @Test
+    void shouldKeepTheOperationsOfEarlierEventsWhenALostTransferIsSignedAgain() {
+        Transfer requested = SampleTransfers.requested(1, true, "tea");
+        List<Transition> life = SampleTransfers.life(requested, 0);
+        store.record(REPLICA, life);
+        Transfer transfer = life.getLast().after();
+
+        for (int line = 0; line < 2; line++) {
+            List<Notice> before = events();
+            List<AssetOperation> paid = SampleTransfers.operations("first").subList(line, line + 1);
+            Transaction again =
+                    AssetBody.of(0, transfer.sender(), 1, paid).withSignature(Signature.of(new byte[Signature.LENGTH]));
+            transfer = transfer.mined(again, 20 + line, BlockHash.ZERO, 8_000).withFormer(List.of());
+            store.record(REPLICA, List.of(new Transition(transfer, "wallet", "mined again", null)));
+
+            assertThat(events().subList(0, before.size())).isEqualTo(before);
+            Order.Assets shown = (Order.Assets) ((TransferNotice) events().getLast()).order();
+            assertThat(shown.operations().plan()).isEqualTo(paid);
+        }
+    }
+
+    /** Damaged rows show which ones are read. */
+    @Test
+    void shouldReadOnlyTheWantedEventOfALongLog() {
+        store.record(REPLICA, SampleTransfers.life(SampleTransfers.requested(1, false, "tea"), 0));
+        JdbcTransferFeed feed = new JdbcTransferFeed(database);
+        long last = feed.last();
+        store.record(REPLICA, SampleTransfers.life(SampleTransfers.requested(2, false, "tea"), 2));
+        database.update("UPDATE event_log SET entries = ? WHERE first_seq > ?", new byte[] {7}, last);
+
+        assertThat(feed.after(last - 1, TransferFeed.Filter.ALL, 1).notices())
+                .map(Notice::sequence)
+                .containsExactly(last);
     }
 
     /** The memo's column is part of the dictionary, so a text that the database changes would make the row unreadable. */
