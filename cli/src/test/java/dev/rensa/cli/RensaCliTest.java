@@ -230,6 +230,15 @@ class RensaCliTest {
     }
 
     @Test
+    void shouldEraseANameOnlyAfterAConfirmation() {
+        wallet.on("DELETE /wallets/c/name", CAFE);
+
+        assertThat(run("wallet erase cafe").status()).isNotZero();
+        assertThat(wallet.sent).isEmpty();
+        assertThat(run("wallet erase cafe --yes").out()).contains("Erased");
+    }
+
+    @Test
     void shouldListOpenAndUnpaidPayments() {
         for (String state : List.of("open", "unpaid")) {
             wallet.on("GET /transfers?asset=all&state=" + state, "{'transfers':[]}");

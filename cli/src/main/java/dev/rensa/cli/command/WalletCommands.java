@@ -209,6 +209,23 @@ public final class WalletCommands {
     }
 
     @Command(
+            name = "erase",
+            description = {
+                "Erase the label and the reference of a customer who leaves.",
+                "Balances, payments and cards stay. It asks first, unless you add --yes."
+            },
+            footer = "wallet erase customer-1234")
+    static void erase(
+            @Parameters(paramLabel = "NAME", description = "its name") String name, @Mixin WalletSession session) {
+        Terminal terminal = session.terminal();
+        RensaWallet wallet = session.names().wallet(name);
+        terminal.confirm("Erase the name of " + wallet + "? This cannot be undone.");
+        terminal.result(wallet.eraseName().json());
+        terminal.say(
+                "Erased. Only its id " + wallet.id() + " names the wallet now. Older backups still have the name.");
+    }
+
+    @Command(
             name = "address",
             description = "Write only the address of a wallet or a contact.",
             footer = "wallet address hanako")

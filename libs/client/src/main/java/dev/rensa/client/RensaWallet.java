@@ -95,6 +95,17 @@ public final class RensaWallet {
         return new RensaWallet(calls, calls.http.json(call.repeatable()));
     }
 
+    /**
+     * Erases its label and its reference, the labels of its accounts, and the contacts with its addresses. Balances and
+     * payments stay. It needs the role admin, and returns the changed wallet.
+     */
+    @CanIgnoreReturnValue
+    public RensaWallet eraseName() {
+        return new RensaWallet(
+                calls,
+                calls.http.json(HttpCall.of("DELETE", "wallets", id(), "name").repeatable()));
+    }
+
     /** Adds the next account, and returns its address. */
     @CanIgnoreReturnValue
     public String addAccount() {

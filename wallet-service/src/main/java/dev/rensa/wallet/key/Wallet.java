@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  * A wallet without its secret.
  *
  * @param label display name, 1 to 100 characters
- * @param reference the client's own name for it, unique among all wallets; it never changes
+ * @param reference the client's own name for it, unique among all wallets; only an erasure changes it
  * @param createdAtMillis milliseconds since 1970-01-01 UTC
  * @param watchOnly whether there is no secret: it shows balances and cannot pay
  * @param accounts at least one, in the order of their indexes; where a wallet with the secret took a watched account

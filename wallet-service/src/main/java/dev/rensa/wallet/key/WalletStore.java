@@ -60,6 +60,9 @@ public interface WalletStore {
 
     void rename(WalletId id, String label);
 
+    /** Replaces a wallet's label, and deletes its reference, the names of its accounts, and its contacts. */
+    void eraseName(WalletId id, String label);
+
     /** Names an account; null removes its name. */
     void rename(WalletId id, int index, @Nullable String label);
 }

@@ -152,6 +152,14 @@ public final class Wallets {
         store.rename(id, label);
     }
 
+    /** Erases the names of a wallet. Its id, its keys and its payments stay, so the books still add up. */
+    public void eraseName(WalletId id) {
+        store.eraseName(id, "erased-" + id.value());
+        synchronized (payers) {
+            payers.remove(id);
+        }
+    }
+
     /** Names an account; null removes its name. */
     public void rename(WalletId id, int index, @Nullable String label) {
         store.rename(id, index, label);

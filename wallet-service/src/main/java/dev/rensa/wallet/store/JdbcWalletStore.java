@@ -169,6 +169,21 @@ public final class JdbcWalletStore implements WalletStore {
                 "UPDATE account SET label = ? WHERE wallet_id = ? AND account_index = ?", label, id.value(), index);
     }
 
+    @Override
+    public void eraseName(WalletId id, String label) {
+        database.write(sql -> {
+            sql.update(
+                    "UPDATE wallet SET label = ?, reference = NULL, indexed_label = NULL WHERE id = ?",
+                    label,
+                    id.value());
+            NameIndex.remove(sql, List.of(id.value()));
+            sql.update("UPDATE account SET label = NULL WHERE wallet_id = ?", id.value());
+            sql.update(
+                    "DELETE FROM contact WHERE public_key IN (SELECT public_key FROM account WHERE wallet_id = ?)",
+                    id.value());
+        });
+    }
+
     private static Wallet read(ResultSet row) throws SQLException {
         return new Wallet(
                 new WalletId(row.getString("id")),

@@ -89,6 +89,7 @@ final class GoodRequests {
         good("PATCH /wallets/{id}/accounts/{index}", Map.of("id", wallet, "index", "1"), "{\"label\":\"notes\"}");
         good("GET /accounts/{address}/qr.svg", Map.of("address", ADDRESS), null);
         received(wallet);
+        good("DELETE /wallets/{id}/name", Map.of("id", wallet), null);
     }
 
     private void transfers() throws IOException, InterruptedException {

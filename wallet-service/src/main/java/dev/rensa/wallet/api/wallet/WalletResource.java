@@ -17,6 +17,7 @@ import dev.rensa.wallet.api.common.WalletLookup;
 import dev.rensa.wallet.api.load.Watched;
 import dev.rensa.wallet.key.Account;
 import dev.rensa.wallet.key.Wallet;
+import dev.rensa.wallet.key.WalletId;
 import dev.rensa.wallet.key.WalletQuery;
 import dev.rensa.wallet.key.Wallets;
 import dev.rensa.wallet.node.AccountViews;
@@ -34,6 +35,7 @@ import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
 import jakarta.validation.constraints.NotNull;
 import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.DELETE;
 import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.PATCH;
@@ -232,6 +234,22 @@ public class WalletResource {
         Wallet wallet = lookup.wallet(id);
         names.checkLabel(request, wallet, body.label().strip());
         wallets.rename(wallet.id(), body.label().strip());
+        return presenter.wallet(lookup.wallet(id), (String) null);
+    }
+
+    @DELETE
+    @Path("{id}/name")
+    @RolesAllowed("admin")
+    @Operation(
+            summary = "Erases the label and the reference of a wallet, for example of a customer who leaves",
+            description =
+                    "It also erases the labels of its accounts, and the contacts with its addresses. Balances, payments and cards stay. The reference can then be given to a new wallet.")
+    @APIResponse(responseCode = "200", description = "The wallet, with a label made from its id")
+    @APIResponse(responseCode = "404", description = "unknown-wallet")
+    @RecoveryNeeds({})
+    public WalletViews.WalletView eraseWalletName(@PathParam("id") String id) {
+        WalletId wallet = lookup.wallet(id).id();
+        audit.apply(caller.actor(), "wallet-name-erased", "wallet " + wallet, () -> wallets.eraseName(wallet));
         return presenter.wallet(lookup.wallet(id), (String) null);
     }
 

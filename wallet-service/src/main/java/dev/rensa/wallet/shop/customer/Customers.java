@@ -74,8 +74,20 @@ public final class Customers {
         return derive(new WalletName(reference, reference), origin).key();
     }
 
+    /**
+     * A phone number can pass to another person. So a reference whose customer was erased gets the next keys, and never
+     * the former customer's points. The paths must never change.
+     */
     private Wallets.Derived derive(WalletName name, Origin origin) {
-        return wallets.derive(name, origin.name() + "\n" + name.reference());
+        for (int erased = 0; ; erased++) {
+            String generation = erased == 0 ? "" : " " + erased;
+            Wallets.Derived derived = wallets.derive(name, origin.name() + generation + "\n" + name.reference());
+            if (wallets.find(derived.wallet().id())
+                    .filter(stored -> stored.reference() == null)
+                    .isEmpty()) {
+                return derived;
+            }
+        }
     }
 
     private boolean bringBack(Wallets.Derived derived, Origin origin, String actor) {
