@@ -35,6 +35,9 @@ class KillTest {
     /** The story takes fewer writes than these, however the requests fall into batches. */
     private static final int MAX_WRITES = 100;
 
+    /** Acceptance, submission and blocks take a write each, even if all requests share them. */
+    private static final int MIN_WRITES = 4;
+
     @TempDir
     Path directory;
 
@@ -51,6 +54,7 @@ class KillTest {
     @CsvSource({"false", "true"})
     void shouldPayEveryAcceptedTransferExactlyOnceWhereverItIsKilled(boolean afterTheWrite) {
         boolean killed = true;
+        int lastKill = 0;
         for (int fatalWrite = 1; killed; fatalWrite += stride()) {
             assertThat(fatalWrite).isLessThan(MAX_WRITES);
             Path home = directory.resolve("kill-" + fatalWrite);
@@ -61,6 +65,7 @@ class KillTest {
 
             Life life = runUntilKilled(database, home, chain, nodes, fatalWrite, afterTheWrite);
             killed = life.killed();
+            lastKill = killed ? fatalWrite : lastKill;
 
             try (WalletBench survivor = new WalletBench(database, home, chain, nodes)) {
                 Account faucet = survivor.faucet();
@@ -84,6 +89,7 @@ class KillTest {
                 }
             }
         }
+        assertThat(lastKill).as("the last write at which the wallet was killed").isGreaterThanOrEqualTo(MIN_WRITES);
     }
 
     @Test

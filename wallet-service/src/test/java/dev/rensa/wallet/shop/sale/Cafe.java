@@ -1,6 +1,7 @@
 package dev.rensa.wallet.shop.sale;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.rensa.fixture.Patience;
@@ -164,7 +165,13 @@ final class Cafe implements AutoCloseable {
     }
 
     static void assertRefused(String code, Runnable request) {
-        assertThat(codeOf(catchThrowable(request::run))).isEqualTo(code);
+        Throwable refusal = catchThrowable(request::run);
+        assertThat(refusal).as("a refusal with the code %s", code).isNotNull();
+        assertThat(codeOf(refusal)).isEqualTo(code);
+    }
+
+    static void assertAccepted(Runnable request) {
+        assertThatCode(request::run).doesNotThrowAnyException();
     }
 
     static String codeOf(@Nullable Throwable refusal) {

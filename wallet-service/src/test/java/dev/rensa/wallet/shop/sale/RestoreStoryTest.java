@@ -1,5 +1,6 @@
 package dev.rensa.wallet.shop.sale;
 
+import static dev.rensa.wallet.shop.sale.Cafe.assertAccepted;
 import static dev.rensa.wallet.shop.sale.Cafe.assertRefused;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -97,7 +98,7 @@ class RestoreStoryTest {
         assertRefused("unknown-order", () -> cafe.sale("no-sale"));
         assertRefused("other-till", () -> cafe.sale("next-door"));
         assertRefused("order-undone", () -> cafe.charge("both", 120, 10));
-        assertRefused("accepted", () -> cafe.shop.sales.charge(cafe.request(newer, "newer-till", 3, 0)));
+        assertAccepted(() -> cafe.shop.sales.charge(cafe.request(newer, "newer-till", 3, 0)));
         List.of("both", "spends", "earns", "newer-till").forEach(order -> cafe.undo(order, null, null, null));
         assertThat(cafe.balance()).isEqualTo(500 - 7 - 1);
     }
@@ -315,7 +316,7 @@ class RestoreStoryTest {
         full.setDown(true);
         cafe.shop.recover();
         assertRefused("busy", () -> cafe.charge("1", 0, 80));
-        assertRefused("accepted", () -> cafe.charge("2", 580, 0));
+        assertAccepted(() -> cafe.charge("2", 580, 0));
         assertThatThrownBy(() -> cafe.refund("1", null, 10L, "part"))
                 .isInstanceOf(NodeUnavailableException.class)
                 .hasMessageContaining(full.url() + ": it does not answer");

@@ -1,5 +1,6 @@
 package dev.rensa.wallet.shop.sale;
 
+import static dev.rensa.wallet.shop.sale.Cafe.assertAccepted;
 import static dev.rensa.wallet.shop.sale.Cafe.assertRefused;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
@@ -210,7 +211,7 @@ class SaleCompletionTest {
         cafe.shop.wallet.nodes().refresh();
 
         assertRefused("standstill", () -> cafe.charge("2", 5, 0));
-        assertRefused("accepted", () -> cafe.charge("1", 5, 0));
+        assertAccepted(() -> cafe.charge("1", 5, 0));
     }
 
     @Test
@@ -345,7 +346,7 @@ class SaleCompletionTest {
         cafe.shop.carryOut(cafe.issuer, issue(stamps, Day.NEVER, 100));
 
         assertRefused("cap-exceeded", () -> charge(stamps, "1", 10, 11));
-        assertRefused("accepted", () -> charge(stamps, "1", 10, 10));
+        assertAccepted(() -> charge(stamps, "1", 10, 10));
     }
 
     @Test

@@ -1,5 +1,6 @@
 package dev.rensa.wallet.shop.sale;
 
+import static dev.rensa.wallet.shop.sale.Cafe.assertAccepted;
 import static dev.rensa.wallet.shop.sale.Cafe.assertRefused;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -89,8 +90,7 @@ class SaleStoryTest {
         assertThat(cafe.balance()).isEqualTo(500 - 120 + 5 - 10 + 7);
         assertThat(cafe.totals()).isEqualTo(new DayTotals(2, 0, 120, 12, 0, 0, 0));
         assertRefused("card-revoked", () -> cafe.charge("3", 1, 0));
-        assertRefused(
-                "accepted", () -> cafe.shop.sales.charge(new Sales.Charge(cafe.till, "3", next, cafe.points, 1, 0)));
+        assertAccepted(() -> cafe.shop.sales.charge(new Sales.Charge(cafe.till, "3", next, cafe.points, 1, 0)));
         assertRefused("order-taken", () -> cafe.charge("1", 120, 6));
         Seller neighbour = cafe.till(Cafe.BAKERY, "till 2", 1_000, 100);
         assertRefused("order-taken", () -> cafe.shop.sales.charge(cafe.request(neighbour, "1", 120, 5)));
@@ -112,12 +112,12 @@ class SaleStoryTest {
         assertRefused("till-limit", first.apply(1L, 11L));
         assertRefused("unknown-order", () -> cafe.sale("1"));
 
-        assertRefused("accepted", first.apply(400L, 10L));
+        assertAccepted(first.apply(400L, 10L));
         cafe.settled("1");
 
         assertRefused("till-limit", () -> cafe.shop.sales.charge(cafe.request(small, "2", 0, 1)));
         cafe.passDays(1);
-        assertRefused("accepted", () -> cafe.shop.sales.charge(cafe.request(small, "2", 0, 1)));
+        assertAccepted(() -> cafe.shop.sales.charge(cafe.request(small, "2", 0, 1)));
         assertThat(cafe.totals()).isEqualTo(new DayTotals(0, 1, 0, 0, 0, 0, 0));
     }
 
@@ -131,7 +131,7 @@ class SaleStoryTest {
         }
 
         assertRefused("too-many-guesses", () -> cafe.shop.sales.charge(cafe.request(stolen, "1", 1, 0)));
-        assertRefused("accepted", () -> cafe.charge("1", 1, 0));
+        assertAccepted(() -> cafe.charge("1", 1, 0));
         cafe.shop.pass(Duration.ofSeconds(6));
         assertRefused("unknown-card", () -> cafe.shop.cards.presented(unknown, thief));
         assertRefused("too-many-guesses", () -> cafe.shop.cards.presented(unknown, thief));
