@@ -293,7 +293,10 @@ public final class StatementCommand {
                 .row("", "opening", "", Display.number(report.opening().value()));
         rows.forEach(row -> table.row(
                 Display.time(row.time(), place),
-                OperationLabel.of(row.kind(), row.memo()).name(),
+                row.json()
+                        .findText("shownAs")
+                        .orElseGet(
+                                () -> OperationLabel.of(row.kind(), row.memo()).name()),
                 Display.signed(row.change().value()),
                 Display.number(row.balance().value()),
                 row.counterparty().map(names::nameOf).orElse(""),

@@ -57,6 +57,9 @@ public interface PaymentLists {
     /** A received payment of any wallet. */
     Optional<ReceivedPayment> findReceived(BlockHash network, Hash id);
 
+    /** Those of some received payments that exist, in no particular order. */
+    List<ReceivedPayment> findReceived(BlockHash network, List<Hash> ids);
+
     /** Up to {@code limit} assets of the wallet's latest requests, the last used first. No stranger can add one. */
     List<AssetId> usedAssets(BlockHash network, WalletId wallet, int limit);
 }

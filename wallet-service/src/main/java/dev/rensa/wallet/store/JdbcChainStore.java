@@ -156,6 +156,12 @@ public final class JdbcChainStore implements ChainStore {
     }
 
     @Override
+    public Optional<Integer> positionOf(
+            BlockHash network, AssetId asset, Set<TransactionId> sales, TransactionId reversal) {
+        return RefundRows.position(database, network, asset, sales, reversal);
+    }
+
+    @Override
     public Optional<NotedSale> notedSale(BlockHash network, AssetId asset, TransactionId sale) {
         return RefundRows.noted(database, network, asset, sale);
     }

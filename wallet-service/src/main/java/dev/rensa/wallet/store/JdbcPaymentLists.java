@@ -6,6 +6,7 @@ import dev.rensa.protocol.crypto.Hash;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.transaction.AssetOperation;
 import dev.rensa.service.database.Database;
+import dev.rensa.service.database.Sql;
 import dev.rensa.wallet.key.WalletId;
 import dev.rensa.wallet.listing.PaymentFilter;
 import dev.rensa.wallet.listing.PaymentLists;
@@ -69,6 +70,19 @@ public final class JdbcPaymentLists implements PaymentLists {
     @Override
     public Optional<ReceivedPayment> findReceived(BlockHash network, Hash id) {
         return database.first(ReceivedRows.SELECT + ReceivedRows.BY_ID + " = ?", ReceivedRows::read, network, id);
+    }
+
+    @Override
+    public List<ReceivedPayment> findReceived(BlockHash network, List<Hash> ids) {
+        return Sql.chunks(ids).stream()
+                .flatMap(some -> database
+                        .snapshot(sql -> sql.queryWithFreshPlan(
+                                ReceivedRows.SELECT + ReceivedRows.BY_ID + " IN " + Sql.placeholders(some.size()),
+                                ReceivedRows::read,
+                                network,
+                                some))
+                        .stream())
+                .toList();
     }
 
     @Override

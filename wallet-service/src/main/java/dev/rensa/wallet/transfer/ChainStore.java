@@ -30,8 +30,11 @@ public interface ChainStore {
     /** Stores the reversals of a transaction that a node has in its blocks. */
     void noteReversals(BlockHash network, AssetId asset, TransactionId sale, List<ReversalView> found);
 
-    /** What each transaction in a block has undone of some others, by height and then by id. */
+    /** What each transaction in a block has undone of some others, in the order of the blocks that the wallet has read. */
     List<ReversalView> reversalsOf(BlockHash network, AssetId asset, Set<TransactionId> sales);
+
+    /** The index of one of those transactions in its block, if the wallet has read that block. */
+    Optional<Integer> positionOf(BlockHash network, AssetId asset, Set<TransactionId> sales, TransactionId reversal);
 
     /** Who paid a sale with which nonce, and the block that had it when it was last noted. */
     record NotedSale(PublicKey payer, long nonce, FollowedBlock block) {}

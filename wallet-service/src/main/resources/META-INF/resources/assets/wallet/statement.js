@@ -15,6 +15,7 @@ const KINDS = {
   fee: "fee",
   reward: "rowReward",
   issue: "rowIssue",
+  earning: "rowEarning",
   transfer: "rowTransfer",
   sale: "rowRedeem",
   "take-back": "rowTakeBack",

@@ -231,6 +231,12 @@ class TillApiTest {
     }
 
     private void provesAndSettlesTheSale() {
+        String statement = cards.replace("/cards", "/statement?asset=" + points);
+        Rounds.await()
+                .untilAsserted(() -> as(ADMIN)
+                        .get(statement)
+                        .then()
+                        .body("rows.shownAs", hasItems("issue", "sale", "earning", "refund")));
         String settlement = "/wallets/" + bakery + "/settlement";
         String sale = as(ADMIN)
                 .get(settlement + "?from=2020-01-01&asset=" + points)

@@ -71,8 +71,7 @@ class SchemaTest {
                         Map.entry("V69__expiry.sql", 1018316704),
                         Map.entry("V71__received_request.sql", 509237263),
                         Map.entry("db.migration.V89__compact_payments", 1),
-                        Map.entry("db.migration.V90__payment_indexes", 1),
-                        Map.entry("db.migration.V91__searches", 1));
+                        Map.entry("db.migration.V90__payment_indexes", 1));
     }
 
     /** Only migration 89 takes tables away, after it has shut older releases out. */

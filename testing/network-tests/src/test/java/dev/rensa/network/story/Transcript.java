@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 final class Transcript {
 
     /** The fields that the last release lacks. Any other new field is a difference. */
-    private static final Set<String> ADDED_FIELDS = Set.of("shownAs", "shownMemo", "earnedAt", "secondary");
+    private static final Set<String> ADDED_FIELDS = Set.of("shownAs", "shownMemo", "earnedAt", "secondary", "requests");
 
     /** Times, cursors and the numbers of events. Only their presence is compared. */
     private static final Pattern VARYING_FIELD = Pattern.compile(".*Millis|next|sequence");
@@ -85,6 +85,10 @@ final class Transcript {
         Set<String> names = new TreeSet<>();
         Stream.of(objects).forEach(object -> object.fieldNames().forEachRemaining(names::add));
         names.removeAll(ADDED_FIELDS);
+        // The last release shows the key of a transfer, but not that of an approval.
+        if (names.contains("requestedBy")) {
+            names.remove("idempotencyKey");
+        }
         return names;
     }
 

@@ -56,7 +56,7 @@ final class BookPresenter {
                 balance.end().isSettled());
     }
 
-    BookViews.WalletStatementView statement(BookPeriod period, StatementPage page) {
+    BookViews.WalletStatementView statement(BookPeriod period, StatementPage page, StatementLabels labels) {
         StatementCursor next = page.next();
         return new BookViews.WalletStatementView(
                 subject.wallet().value(),
@@ -70,7 +70,9 @@ final class BookPresenter {
                 page.end().isSettled(),
                 amount(page.opening()),
                 amount(page.closing()),
-                page.rows().stream().map(this::row).toList(),
+                page.rows().stream()
+                        .map(row -> row(row, labels.of(row.posting())))
+                        .toList(),
                 next == null ? null : next.toText());
     }
 
@@ -108,7 +110,8 @@ final class BookPresenter {
         StatementPage page = first;
         while (page != null) {
             for (StatementRow row : page.rows()) {
-                write(table, row(row), period.zone());
+                Posting posting = row.posting();
+                write(table, row(row, OperationLabel.of(posting.kind().code(), posting.memo())), period.zone());
             }
             StatementCursor next = page.next();
             page = next == null ? null : following.apply(next);
@@ -136,11 +139,11 @@ final class BookPresenter {
         table.text(row.lastDay()).number(row.height()).text(row.transactionId()).endRow();
     }
 
-    private BookViews.StatementRowView row(StatementRow row) {
+    private BookViews.StatementRowView row(StatementRow row, OperationLabel label) {
         Posting posting = row.posting();
         PublicKey other = posting.counterparty();
         TransactionId transaction = posting.transaction();
-        OperationLabel label = OperationLabel.of(posting.kind().code(), posting.memo());
+
         return new BookViews.StatementRowView(
                 row.atMillis(),
                 posting.kind().code(),

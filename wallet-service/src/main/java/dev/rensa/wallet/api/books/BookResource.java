@@ -19,6 +19,7 @@ import dev.rensa.wallet.books.BooksException;
 import dev.rensa.wallet.books.StatementCursor;
 import dev.rensa.wallet.books.StatementPage;
 import dev.rensa.wallet.key.Wallet;
+import dev.rensa.wallet.listing.PaymentLists;
 import dev.rensa.wallet.node.Nodes;
 import dev.rensa.wallet.problem.WalletProblem;
 import dev.rensa.wallet.transfer.recovery.RecoveryNeeds;
@@ -69,8 +70,16 @@ public class BookResource {
     private final Books books;
     private final Nodes nodes;
     private final Presenter presenter;
+    private final PaymentLists payments;
 
-    BookResource(WalletLookup lookup, AssetLookup assets, Books books, Nodes nodes, Presenter presenter) {
+    BookResource(
+            WalletLookup lookup,
+            AssetLookup assets,
+            Books books,
+            Nodes nodes,
+            Presenter presenter,
+            PaymentLists payments) {
+        this.payments = payments;
         this.lookup = lookup;
         this.assets = assets;
         this.books = books;
@@ -131,7 +140,12 @@ public class BookResource {
                                 "`after` must be `next` of the previous page of the same period"));
         BookSubject subject = subject(id, account, asset);
         BookPeriod period = patiently(() -> books.withStart(subject, asked));
-        return presenter(subject).statement(period, patiently(() -> books.statement(subject, period, cursor, limit)));
+        StatementPage page = patiently(() -> books.statement(subject, period, cursor, limit));
+        return presenter(subject)
+                .statement(
+                        period,
+                        page,
+                        new StatementLabels(payments, nodes.requireNetwork().hash(), page.rows()));
     }
 
     @GET

@@ -16,7 +16,9 @@ import dev.rensa.wallet.transfer.recovery.RecoveryPhase;
 import jakarta.inject.Singleton;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -68,6 +70,16 @@ public final class ForgottenSales {
                 .map(Transaction::id)
                 .toList();
         return refunds.hasUnread(sale.terms().network(), sale.terms().asset(), ids);
+    }
+
+    /** The ids of those sales that a block has undone in a way that they do not show yet. */
+    Set<String> withUnreadRefunds(List<Sale> all) {
+        return all.isEmpty() || !refunds.hasAnyUnread(all.getFirst().terms().network())
+                ? Set.of()
+                : all.stream()
+                        .filter(this::hasUnreadRefund)
+                        .map(sale -> sale.terms().id())
+                        .collect(Collectors.toSet());
     }
 
     /** A refund needs less, because it reads the earlier refunds itself. Refuses without waiting. */

@@ -7,6 +7,7 @@ import dev.rensa.protocol.asset.AssetId;
 import dev.rensa.protocol.asset.Day;
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.crypto.BlockHash;
+import dev.rensa.protocol.crypto.Hash;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.crypto.TransactionId;
 import dev.rensa.protocol.transaction.AssetOperation;
@@ -17,7 +18,9 @@ import dev.rensa.service.http.ProblemException;
 import dev.rensa.service.node.NodeUnavailableException;
 import dev.rensa.wallet.asset.LotSums;
 import dev.rensa.wallet.asset.NamedSale;
+import dev.rensa.wallet.asset.ReceivedAssets;
 import dev.rensa.wallet.asset.SaleRefunds;
+import dev.rensa.wallet.listing.PaymentLists;
 import dev.rensa.wallet.node.AccountViews;
 import dev.rensa.wallet.node.Assets;
 import dev.rensa.wallet.node.CanonicalChain;
@@ -25,6 +28,7 @@ import dev.rensa.wallet.node.Nodes;
 import dev.rensa.wallet.node.UnknownHistoryException;
 import dev.rensa.wallet.payment.RefundPreparer;
 import dev.rensa.wallet.problem.WalletProblem;
+import dev.rensa.wallet.received.ReceivedPayment;
 import dev.rensa.wallet.shop.sale.RefundStore.Addition;
 import dev.rensa.wallet.shop.sale.RefundStore.Holding;
 import dev.rensa.wallet.shop.sale.SaleRefund.Rest;
@@ -46,7 +50,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -65,6 +71,7 @@ public final class LedgerRefunds {
     private final ForgottenStore forgotten;
     private final RefundPreparer preparer;
     private final AccountViews accounts;
+    private final PaymentLists payments;
     private final Assets assets;
     private final Nodes nodes;
 
@@ -76,6 +83,7 @@ public final class LedgerRefunds {
             ForgottenStore forgotten,
             RefundPreparer preparer,
             AccountViews accounts,
+            PaymentLists payments,
             Assets assets,
             Nodes nodes,
             RecoveryPhase phase) {
@@ -87,6 +95,7 @@ public final class LedgerRefunds {
         this.forgotten = forgotten;
         this.preparer = preparer;
         this.accounts = accounts;
+        this.payments = payments;
         this.assets = assets;
         this.nodes = nodes;
     }
@@ -168,17 +177,45 @@ public final class LedgerRefunds {
         return RefundLots.shiftFor(all, shiftsSince(bySale, sale, own));
     }
 
-    /** The shifts of the refunds after a sale. Within its day, the blocks give the order. */
+    /** The shifts of the refunds after a sale. Within its day, the ledger gives the order. */
     private List<LotSums> shiftsSince(Map<String, List<SaleRefund>> bySale, Sale sale, SaleTransfers own) {
         Day day = sale.terms().day();
-        long soldAt = own.all().stream().findFirst().map(Transfer::height).orElse(0L);
+
         return bySale.entrySet().stream()
                 .flatMap(rows -> rows.getValue().stream()
                         .filter(each -> each.step().isFinal() && !each.day().isBefore(day))
-                        .filter(each -> day.isBefore(each.day())
-                                || heightOf(rows.getKey(), each).orElse(soldAt) >= soldAt))
+                        .filter(each -> day.isBefore(each.day()) || !precedes(rows.getKey(), each, sale, own)))
                 .map(each -> each.effect().shift())
                 .toList();
+    }
+
+    /** Whether the ledger has a refund before the first transfer of another sale. False if that is not known. */
+    private boolean precedes(String refundedSale, SaleRefund refund, Sale sale, SaleTransfers own) {
+        Transfer sold = own.all().stream().findFirst().orElse(null);
+        Long soldAt = sold == null ? null : sold.height();
+        if (sold == null || soldAt == null) {
+            return false;
+        }
+        long height = heightOf(refundedSale, refund).orElse(Long.MAX_VALUE);
+        if (height != soldAt) {
+            return height < soldAt;
+        }
+        // A transfer does not store its position, but the payment that the shop or the card has received does.
+        Sale.Terms terms = sale.terms();
+        Hash received = ReceivedAssets.idOf(
+                SaleTransfers.idOf(sold), own.spendings().isEmpty() ? terms.holder() : terms.shop());
+        int soldAs = payments.findReceived(terms.network(), received)
+                .map(ReceivedPayment::position)
+                .orElse(0);
+        Set<TransactionId> named = SaleTransfers.of(sales.find(refundedSale).orElseThrow(), transfers)
+                .ids();
+        return Optional.ofNullable(refund.origin().forgottenTransaction())
+                .or(() -> Optional.ofNullable(refund.step().transfer())
+                        .flatMap(transfers::find)
+                        .map(SaleTransfers::idOf))
+                .flatMap(id -> chainStore.positionOf(terms.network(), terms.asset(), named, id))
+                .filter(position -> position < soldAs)
+                .isPresent();
     }
 
     /**
@@ -245,13 +282,27 @@ public final class LedgerRefunds {
             }
             all.add(new Mined(sums, block, transaction));
         }
-        all.sort(Comparator.comparingLong((Mined each) -> each.sums().height()).thenComparingLong(Mined::place));
-        return all;
+        return all.stream()
+                .collect(Collectors.groupingBy(each -> each.sums().height(), TreeMap::new, Collectors.toList()))
+                .values()
+                .stream()
+                .flatMap(LedgerRefunds::inBlockOrder)
+                .toList();
+    }
+
+    /** Without the block, nonces order the transactions of one issuer. Otherwise the stored positions give the order. */
+    private static Stream<Mined> inBlockOrder(List<Mined> ofBlock) {
+        Set<Optional<PublicKey>> senders = ofBlock.stream()
+                .map(each -> each.transaction().map(AssetTransaction::sender))
+                .collect(Collectors.toSet());
+        return ofBlock.getFirst().block().isPresent() || senders.size() == 1
+                ? ofBlock.stream().sorted(Comparator.comparingLong(Mined::place))
+                : ofBlock.stream();
     }
 
     private record Mined(ReversalView sums, Optional<Block> block, Optional<AssetTransaction> transaction) {
 
-        /** The place in its block. Without the block, the nonce orders the transactions of one issuer. */
+        /** The position in its block, or without the block its nonce. */
         long place() {
             return transaction
                     .map(found -> block.map(it -> (long) it.transactions().indexOf(found))

@@ -77,6 +77,9 @@ public interface RefundStore {
     /** Whether a reversal in a block names one of these transactions, and is not marked as read. */
     boolean hasUnread(BlockHash network, AssetId asset, List<TransactionId> named);
 
+    /** Whether any reversal is not marked as read. */
+    boolean hasAnyUnread(BlockHash network);
+
     /** The ids of a holding's sales, newest first. */
     List<String> sales(Holding holding);
 }

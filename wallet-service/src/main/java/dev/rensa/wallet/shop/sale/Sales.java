@@ -38,6 +38,7 @@ import jakarta.inject.Singleton;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -392,13 +393,17 @@ public final class Sales {
 
     /** The same for one sale. */
     public boolean isRecovering(Sale sale) {
-        return isRecovering() || !forgotten.isWhole(sale.terms());
+        return isRecovering()
+                || !forgotten.isWhole(sale.terms())
+                || !forgotten.withUnreadRefunds(List.of(sale)).isEmpty();
     }
 
     /** The ids of the sales whose refunds are still being read, which can outlast the recovery phase. */
     public Set<String> awaitingRefunds(List<Sale> sales) {
-        return store.awaitingRefunds(
-                sales.stream().map(each -> each.terms().id()).toList());
+        Set<String> ids = new HashSet<>(forgotten.withUnreadRefunds(sales));
+        ids.addAll(store.awaitingRefunds(
+                sales.stream().map(each -> each.terms().id()).toList()));
+        return ids;
     }
 
     /**

@@ -38,8 +38,10 @@ public final class JdbcRefundStore implements RefundStore {
     private static final int HEX_DIGITS = 64;
     private static final String OF_HOLDING =
             " JOIN sale ON sale.id = sale_id WHERE sale.network = ? AND sale.asset = ? AND sale_refund.account = ?";
+    /** A row that has learnt its account since the claim stays due. */
     private static final String SET_NAMED_DUE =
-            "UPDATE mined_refund SET due_at = ? WHERE network = ? AND asset = ? AND sale = ? AND transaction_id = ?";
+            "UPDATE mined_refund SET due_at = ? WHERE network = ? AND asset = ? AND sale = ? AND transaction_id = ? AND account = ?";
+
     private static final String COLUMNS = "sale_id, number, id, shop, day, at, request, refunded, taken_back, kept,"
             + " transfer_id, account, owed, settled, expired, shift, lapsed, part_of, rest_spent, rest_earned,"
             + " found_in, paid_to, failure_code, failure";
@@ -218,6 +220,15 @@ public final class JdbcRefundStore implements RefundStore {
                 .isEmpty();
     }
 
+    @Override
+    public boolean hasAnyUnread(BlockHash network) {
+        // The concatenation keeps the database from using an index that begins with the network.
+        return database.number(
+                        "SELECT 1 FROM mined_refund WHERE due_at IS NOT NULL AND network || '' = ? LIMIT 1",
+                        network.toHex())
+                == 1;
+    }
+
     private void setDue(Named named, @Nullable Long millis) {
         database.update(
                 SET_NAMED_DUE,
@@ -225,7 +236,8 @@ public final class JdbcRefundStore implements RefundStore {
                 named.holding().network().toHex(),
                 named.holding().asset().toHex(),
                 named.sale().toHex(),
-                named.reversal().toHex());
+                named.reversal().toHex(),
+                named.holding().account().toHex());
     }
 
     @Override

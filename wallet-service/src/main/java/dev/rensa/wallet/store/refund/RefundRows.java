@@ -34,9 +34,16 @@ public final class RefundRows {
     private static final long OF_TRANSFER = 0;
 
     private static final String KEY = "network, asset, sale, transaction_id";
+    /** A node's report names no account, so the sale of a revocation is found only once its block is read. */
+    private static final String LEARNS_ACCOUNT =
+            "mined_refund.account = '%1$s' AND excluded.account <> '%1$s'".formatted(PublicKey.ZERO.toHex());
+
     private static final String INSERT =
-            Sql.insert("mined_refund", KEY + ", amount, revoked, height, mined_height, account, due_at")
+            Sql.insert("mined_refund", KEY + ", amount, revoked, height, mined_height, account, due_at, position")
                     + " ON CONFLICT (" + KEY + ") DO UPDATE SET revoked = excluded.revoked,"
+                    + " position = COALESCE(excluded.position, mined_refund.position),"
+                    + " account = CASE WHEN " + LEARNS_ACCOUNT + " THEN excluded.account ELSE mined_refund.account END,"
+                    + " due_at = CASE WHEN " + LEARNS_ACCOUNT + " THEN excluded.due_at ELSE mined_refund.due_at END,"
                     + " mined_height = excluded.mined_height, height = CASE WHEN mined_refund.height = " + OF_TRANSFER
                     + " THEN mined_refund.height ELSE excluded.height END";
 
@@ -60,7 +67,7 @@ public final class RefundRows {
     public static void note(Sql sql, BlockHash network, AssetId asset, TransactionId sale, List<ReversalView> found)
             throws SQLException {
         for (ReversalView sums : found) {
-            insert(sql, network, new MinedReversal(asset, sale, PublicKey.ZERO, sums), sums.height(), true);
+            insert(sql, network, new MinedReversal(asset, sale, PublicKey.ZERO, sums, null), sums.height(), true);
         }
     }
 
@@ -89,7 +96,8 @@ public final class RefundRows {
                 key(network, reversal.asset(), reversal.sale()),
                 List.of(sums.transaction(), sums.refunded(), sums.revoked(), height, sums.height()),
                 reversal.account().toHex(),
-                Sql.typed(isDue ? Long.valueOf(0) : null, JDBCType.BIGINT));
+                Sql.typed(isDue ? Long.valueOf(0) : null, JDBCType.BIGINT),
+                Sql.typed(reversal.position(), JDBCType.INTEGER));
     }
 
     /** Deletes the reversals in lost blocks that belong to no transfer. */
@@ -144,11 +152,26 @@ public final class RefundRows {
         return database.query(
                 "SELECT transaction_id, MAX(COALESCE(mined_height, height)), SUM(amount), SUM(revoked)"
                         + " FROM mined_refund WHERE network = ? AND asset = ? AND sale IN "
-                        + Sql.placeholders(sales.size()) + " GROUP BY transaction_id ORDER BY 2, 1",
+                        + Sql.placeholders(sales.size())
+                        + " GROUP BY transaction_id ORDER BY 2, MAX(position) NULLS LAST, 1",
                 row -> new ReversalView(row.getString(1), row.getLong(2), row.getLong(3), row.getLong(4)),
                 network.toHex(),
                 asset.toHex(),
                 sales.stream().map(TransactionId::toHex).toList());
+    }
+
+    /** See {@link ChainStore#positionOf}. */
+    public static Optional<Integer> position(
+            Database database, BlockHash network, AssetId asset, Set<TransactionId> sales, TransactionId reversal) {
+        return sales.stream()
+                .flatMap(sale -> database
+                        .first(
+                                "SELECT position FROM mined_refund WHERE network = ? AND asset = ? AND sale = ? AND transaction_id = ? AND position IS NOT NULL",
+                                row -> row.getInt(1),
+                                key(network, asset, sale),
+                                reversal.toHex())
+                        .stream())
+                .findFirst();
     }
 
     public static SaleRefunds read(Database database, BlockHash network, AssetId asset, TransactionId sale) {

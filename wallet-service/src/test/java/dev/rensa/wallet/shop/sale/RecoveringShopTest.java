@@ -1,18 +1,27 @@
 package dev.rensa.wallet.shop.sale;
 
+import static dev.rensa.wallet.shop.sale.Cafe.assertAccepted;
 import static dev.rensa.wallet.shop.sale.Cafe.assertRefused;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import dev.rensa.fixture.Patience;
+import dev.rensa.protocol.api.asset.ReversalsView.ReversalView;
 import dev.rensa.protocol.api.standstill.StandstillCode;
 import dev.rensa.protocol.api.standstill.StandstillView;
 import dev.rensa.protocol.asset.Day;
+import dev.rensa.protocol.crypto.BlockHash;
+import dev.rensa.protocol.crypto.PrivateKey;
 import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.protocol.crypto.TransactionId;
+import dev.rensa.protocol.genesis.Genesis;
+import dev.rensa.protocol.transaction.AssetBody;
+import dev.rensa.protocol.transaction.AssetOperation;
 import dev.rensa.protocol.transaction.AssetOperation.HandOver;
 import dev.rensa.protocol.transaction.AssetOperation.SetStanding;
 import dev.rensa.protocol.transaction.OperationKind;
 import dev.rensa.protocol.transaction.Transaction;
+import dev.rensa.service.node.NodeRefusalException;
 import dev.rensa.wallet.backup.LostPeriod;
 import dev.rensa.wallet.fixture.FakeChain;
 import dev.rensa.wallet.fixture.FakeNode;
@@ -25,6 +34,7 @@ import dev.rensa.wallet.node.NodesPolicy;
 import dev.rensa.wallet.node.OwnNodes;
 import dev.rensa.wallet.policy.AssetLimits;
 import dev.rensa.wallet.policy.Policy;
+import dev.rensa.wallet.store.JdbcChainStore;
 import dev.rensa.wallet.store.JdbcPolicyStore;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.recovery.RecoveryNeed;
@@ -35,6 +45,7 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.FutureTask;
@@ -254,7 +265,7 @@ class RecoveringShopTest {
         assertThat(cafe.chain.mine().transactions()).hasSize(1);
         cafe.shop.wallet.engine().tracker().advance(cafe.chain.height());
 
-        assertRefused("accepted", request);
+        assertAccepted(request);
     }
 
     @ParameterizedTest
@@ -367,6 +378,77 @@ class RecoveringShopTest {
         cafe.shop.runUntil(() -> !cafe.shop.sales.isRecovering(cafe.sale("coat")));
 
         assertThat(cafe.sale("coat").refunds()).hasSize(1);
+    }
+
+    @Test
+    void shouldMarkASaleWhileTheRefundOfAnotherIssuerIsUnread() {
+        Sale sale = cafe.sell("coat", 200, 0);
+
+        byAnotherIssuer(new AssetOperation.Refund(
+                cafe.points.id(), cafe.hanako.key(), Cafe.BAKERY, idOf(sale.spending()), Day.NEVER, 50, ""));
+        cafe.shop.wallet.round();
+
+        assertThat(cafe.sale("coat").refunds()).isEmpty();
+        assertThat(cafe.shop.sales.isRecovering(sale)).isTrue();
+        assertThat(cafe.shop.sales.awaitingRefunds(List.of(sale)))
+                .containsExactly(sale.terms().id());
+        cafe.shop.runUntil(() -> !cafe.shop.sales.isRecovering(sale));
+        assertThat(cafe.sale("coat").refunds()).hasSize(1);
+    }
+
+    @Test
+    void shouldReadARevocationThatANodeHasReportedBeforeItsBlock() throws NodeRefusalException {
+        TransactionId earning = idOf(cafe.sell("coat", 0, 80).earning());
+        byAnotherIssuer(new AssetOperation.Revoke(cafe.points.id(), cafe.hanako.key(), earning, Day.NEVER, 30, ""));
+        List<ReversalView> reported = cafe.shop
+                .node
+                .reversals(cafe.points.id().toHex(), earning.toHex())
+                .transactions();
+        new JdbcChainStore(cafe.shop.wallet.database())
+                .noteReversals(cafe.chain.network(), cafe.points.id(), earning, reported);
+        cafe.shop.refunds.round();
+
+        cafe.shop.wallet.round();
+        cafe.shop.refunds.round();
+
+        assertThat(cafe.sale("coat").refunds()).map(SaleRefund::takenBack).containsExactly(30L);
+    }
+
+    /** The second issuer has the lower nonce. */
+    @Test
+    void shouldKeepTheOrderOfTwoIssuersRefundsInADeletedBlock() {
+        Account next = account("next");
+        cafe.sell("coat", 200, 0);
+        TestDatabase snapshot = cafe.snapshot();
+        long height = cafe.chain.height();
+        String first = cafe.undo("coat", 50L, null, "first").id();
+        handOver(cafe.issuer, next);
+        String second = cafe.undo("coat", 20L, null, "second").id();
+        List<Transaction> lost = cafe.chain.blocks().stream()
+                .filter(block -> block.height() > height)
+                .flatMap(block -> block.transactions().stream())
+                .toList();
+        cafe.chain.goBackTo(height);
+        cafe.chain.mineExactly(lost);
+        cafe.chain.mine();
+
+        restoreWithoutOldBlocks(snapshot);
+        cafe.shop.runUntil(() -> cafe.sale("coat").refunds().size() == 2);
+
+        assertThat(cafe.sale("coat").refunds()).map(SaleRefund::id).containsExactly(first, second);
+    }
+
+    /** The key of that issuer is not in this wallet. */
+    private void byAnotherIssuer(AssetOperation operation) {
+        PrivateKey key = PrivateKey.of(HexFormat.of().parseHex("33".repeat(32)));
+        cafe.shop.carryOut(cafe.issuer, new HandOver(cafe.points.id(), key.publicKey(), ""));
+        BlockHash network = cafe.chain.network();
+        cafe.chain.mineExactly(List.of(AssetBody.of(Genesis.networkId(network), key.publicKey(), 0, List.of(operation))
+                .sign(key, network, new byte[32])));
+    }
+
+    private TransactionId idOf(SaleStep step) {
+        return SaleTransfers.idOf(cafe.shop.wallet.store().find(step.transfer()).orElseThrow());
     }
 
     @Test

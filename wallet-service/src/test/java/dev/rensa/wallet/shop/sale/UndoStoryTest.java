@@ -20,6 +20,7 @@ import dev.rensa.protocol.transaction.OperationKind;
 import dev.rensa.protocol.transaction.ShopMark;
 import dev.rensa.service.progress.Progress;
 import dev.rensa.wallet.access.Till;
+import dev.rensa.wallet.asset.LotSums;
 import dev.rensa.wallet.asset.Placeholders;
 import dev.rensa.wallet.asset.Validity;
 import dev.rensa.wallet.books.BookStore;
@@ -38,6 +39,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -107,6 +109,26 @@ class UndoStoryTest {
         assertThat(cafe.shop.store.withRefundKey(cafe.chain.network(), "return-8"))
                 .isEmpty();
         assertThat(cafe.shop.store.withOrder(cafe.chain.network(), "hat")).isEmpty();
+    }
+
+    @Test
+    void shouldNotCountARefundThatPrecedesASaleInItsBlock() {
+        cafe.sell("coat", 0, 50);
+        cafe.sell("scarf", 530, 0);
+        cafe.refund("coat", null, null, null);
+        cafe.charge("coffee", 0, 5);
+        cafe.shop.wallet.lookUntil(() -> cafe.chain.mempoolSize() == 2);
+        cafe.shop.wallet.runUntil(() -> cafe.sale("coffee").earning().isFinal());
+        Sale coat = cafe.sale("coat");
+        Map<String, List<SaleRefund>> refunds = Map.of(coat.terms().id(), coat.refunds());
+        Function<String, LotSums> shift = order -> cafe.shop.ledger.shiftFor(
+                refunds, cafe.sale(order), SaleTransfers.of(cafe.sale(order), cafe.shop.wallet.store()));
+
+        assertThat(transfer(coat.refunds().getFirst().step()).height())
+                .isEqualTo(transfer(cafe.sale("coffee").earning()).height());
+        Day earned = SaleTransfers.of(coat, cafe.shop.wallet.store()).earnedDay();
+        assertThat(shift.apply("scarf").get(earned)).isPositive();
+        assertThat(shift.apply("coffee").get(earned)).isZero();
     }
 
     @Test
