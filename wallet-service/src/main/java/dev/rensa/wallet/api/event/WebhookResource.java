@@ -269,8 +269,7 @@ public class WebhookResource {
 
     private static ProblemException malformedUrl() {
         return ProblemException.malformed("the field `url` must be an http or https URL of at most "
-                + Webhook.MAX_URL_LENGTH + " ASCII characters, without a user, such as https://shop.example/rensa."
-                + " Its host may have only letters, digits, hyphens and dots, and no underscore");
+                + Webhook.MAX_URL_LENGTH + " ASCII characters, without a user, such as https://shop.example/rensa");
     }
 
     private WebhookViews.WebhookView view(Webhook webhook, @Nullable String secret) {
