@@ -190,7 +190,10 @@ public final class WalletCommands {
             description = "List wallets, oldest first.",
             footer = {"wallet list", "wallet list customer-12"})
     static void list(
-            @Parameters(arity = "0..1", paramLabel = "PREFIX", description = "the beginning of a reference or a label")
+            @Parameters(
+                            arity = "0..1",
+                            paramLabel = "TEXT",
+                            description = "words of a reference or a label, or their beginnings")
                     @Nullable
                     String prefix,
             @Mixin Listing listing,
@@ -203,6 +206,23 @@ public final class WalletCommands {
                 wallet.label().equals(NameBook.of(wallet)) ? "" : wallet.label(),
                 wallet.address()));
         listing.show("wallets", wallets.stream().map(RensaWallet::json).toList(), table, session.terminal());
+    }
+
+    @Command(
+            name = "erase",
+            description = {
+                "Erase the label and the reference of a customer who leaves.",
+                "Balances, payments and cards stay. It asks first, unless you add --yes."
+            },
+            footer = "wallet erase customer-1234")
+    static void erase(
+            @Parameters(paramLabel = "NAME", description = "its name") String name, @Mixin WalletSession session) {
+        Terminal terminal = session.terminal();
+        RensaWallet wallet = session.names().wallet(name);
+        terminal.confirm("Erase the name of " + wallet + "? This cannot be undone.");
+        terminal.result(wallet.eraseName().json());
+        terminal.say(
+                "Erased. Only its id " + wallet.id() + " names the wallet now. Older backups still have the name.");
     }
 
     @Command(

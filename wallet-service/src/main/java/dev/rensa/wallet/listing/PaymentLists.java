@@ -21,12 +21,29 @@ public interface PaymentLists {
      * @param withPayouts whether to include the lines of payouts
      * @param before the last transfer of the previous page
      */
+    default List<Transfer> transfers(
+            PaymentFilter filter,
+            @Nullable String idempotencyKey,
+            boolean withPayouts,
+            @Nullable TransferId before,
+            int limit) {
+        return transfers(filter, idempotencyKey, withPayouts, before, null, limit);
+    }
+
+    /** Like the method above, but the page also has the {@link #isDelayed delayed} transfers of some blocks. */
     List<Transfer> transfers(
             PaymentFilter filter,
             @Nullable String idempotencyKey,
             boolean withPayouts,
             @Nullable TransferId before,
+            @Nullable Heights delayed,
             int limit);
+
+    /** The blocks from one height up to but not including another. */
+    record Heights(long first, long end) {}
+
+    /** Whether a transfer's block can be long after its acceptance, or before it. Few transfers are like that. */
+    boolean isDelayed(TransferId id);
 
     /**
      * A page of received payments, highest block first. Those of a former chain come last.
@@ -39,6 +56,9 @@ public interface PaymentLists {
 
     /** A received payment of any wallet. */
     Optional<ReceivedPayment> findReceived(BlockHash network, Hash id);
+
+    /** Those of some received payments that exist, in no particular order. */
+    List<ReceivedPayment> findReceived(BlockHash network, List<Hash> ids);
 
     /** Up to {@code limit} assets of the wallet's latest requests, the last used first. No stranger can add one. */
     List<AssetId> usedAssets(BlockHash network, WalletId wallet, int limit);

@@ -6,6 +6,7 @@ import dev.rensa.protocol.crypto.Hash;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.transaction.AssetOperation;
 import dev.rensa.service.database.Database;
+import dev.rensa.service.database.Sql;
 import dev.rensa.wallet.key.WalletId;
 import dev.rensa.wallet.listing.PaymentFilter;
 import dev.rensa.wallet.listing.PaymentLists;
@@ -46,10 +47,17 @@ public final class JdbcPaymentLists implements PaymentLists {
             @Nullable String idempotencyKey,
             boolean withPayouts,
             @Nullable TransferId before,
+            @Nullable Heights delayed,
             int limit) {
         return database.snapshot(
                 sql -> new TransferSearch(new IndexReader(sql, database.dialect()), filter, idempotencyKey, withPayouts)
-                        .page(before, limit));
+                        .page(before, delayed, limit));
+    }
+
+    @Override
+    public boolean isDelayed(TransferId id) {
+        String query = "SELECT 1 FROM sent WHERE id = ? AND " + TransferSearch.isDelayedSql(database.dialect());
+        return database.number(query, TransferRows.key(id)) == 1;
     }
 
     @Override
@@ -62,6 +70,19 @@ public final class JdbcPaymentLists implements PaymentLists {
     @Override
     public Optional<ReceivedPayment> findReceived(BlockHash network, Hash id) {
         return database.first(ReceivedRows.SELECT + ReceivedRows.BY_ID + " = ?", ReceivedRows::read, network, id);
+    }
+
+    @Override
+    public List<ReceivedPayment> findReceived(BlockHash network, List<Hash> ids) {
+        return Sql.chunks(ids).stream()
+                .flatMap(some -> database
+                        .snapshot(sql -> sql.queryWithFreshPlan(
+                                ReceivedRows.SELECT + ReceivedRows.BY_ID + " IN " + Sql.placeholders(some.size()),
+                                ReceivedRows::read,
+                                network,
+                                some))
+                        .stream())
+                .toList();
     }
 
     @Override

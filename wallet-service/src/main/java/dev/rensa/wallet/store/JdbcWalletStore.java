@@ -13,6 +13,8 @@ import dev.rensa.wallet.key.WalletId;
 import dev.rensa.wallet.key.WalletName;
 import dev.rensa.wallet.key.WalletQuery;
 import dev.rensa.wallet.key.WalletStore;
+import dev.rensa.wallet.store.search.NameIndex;
+import dev.rensa.wallet.store.search.NameSearch;
 import dev.rensa.wallet.store.search.WalletSearch;
 import jakarta.inject.Singleton;
 import java.sql.ResultSet;
@@ -110,7 +112,21 @@ public final class JdbcWalletStore implements WalletStore {
 
     @Override
     public List<Wallet> list(WalletQuery query) {
-        return Sql.chunks(new WalletSearch(database, query, SELECT, JdbcWalletStore::read).page()).stream()
+        return complete(new WalletSearch(database, query, SELECT, JdbcWalletStore::read).page());
+    }
+
+    @Override
+    public List<Wallet> search(WalletQuery query) {
+        return complete(new NameSearch(database, query, SELECT, JdbcWalletStore::read).page());
+    }
+
+    @Override
+    public void indexNames() {
+        NameIndex.update(database);
+    }
+
+    private List<Wallet> complete(List<Wallet> page) {
+        return Sql.chunks(page).stream()
                 .flatMap(chunk -> withAccounts(chunk).stream())
                 .toList();
     }
@@ -151,6 +167,21 @@ public final class JdbcWalletStore implements WalletStore {
     public void rename(WalletId id, int index, @Nullable String label) {
         database.update(
                 "UPDATE account SET label = ? WHERE wallet_id = ? AND account_index = ?", label, id.value(), index);
+    }
+
+    @Override
+    public void eraseName(WalletId id, String label) {
+        database.write(sql -> {
+            sql.update(
+                    "UPDATE wallet SET label = ?, reference = NULL, indexed_label = NULL WHERE id = ?",
+                    label,
+                    id.value());
+            NameIndex.remove(sql, List.of(id.value()));
+            sql.update("UPDATE account SET label = NULL WHERE wallet_id = ?", id.value());
+            sql.update(
+                    "DELETE FROM contact WHERE public_key IN (SELECT public_key FROM account WHERE wallet_id = ?)",
+                    id.value());
+        });
     }
 
     private static Wallet read(ResultSet row) throws SQLException {
@@ -215,16 +246,24 @@ public final class JdbcWalletStore implements WalletStore {
         sql.update("DELETE FROM account WHERE public_key = ?", key);
         String id = watcher.get().wallet().value();
         sql.update(
-                "UPDATE received SET wallet_id = ?, account_index = ? WHERE wallet_id = ? AND account_index = ?",
+                "UPDATE received SET watcher_id = wallet_id, watcher_index = account_index, wallet_id = ?, account_index = ?"
+                        + " WHERE wallet_id = ? AND account_index = ?",
                 account.wallet().value(),
                 account.index(),
                 id,
                 watcher.get().index());
+        // The events so far keep naming the watcher. The rows are locked now, so no further event can come between.
+        sql.update(
+                "UPDATE received SET watched_until = (SELECT last FROM event_counter) WHERE wallet_id = ? AND account_index = ? AND watcher_id IS NOT NULL",
+                account.wallet().value(),
+                account.index());
         String unlessItWatchesMore = " AND NOT EXISTS (SELECT 1 FROM account WHERE account.wallet_id = ?)";
         for (String table : List.of("policy_recipient", "policy_spend", "policy")) {
             sql.update("DELETE FROM " + table + " WHERE wallet_id = ?" + unlessItWatchesMore, id, id);
         }
-        sql.update("DELETE FROM wallet WHERE id = ?" + unlessItWatchesMore, id, id);
+        if (sql.update("DELETE FROM wallet WHERE id = ?" + unlessItWatchesMore, id, id) == 1) {
+            NameIndex.remove(sql, List.of(id));
+        }
     }
 
     private static int insert(Sql sql, Account account, @Nullable Integer coverage) throws SQLException {

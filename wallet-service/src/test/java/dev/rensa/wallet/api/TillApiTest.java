@@ -207,6 +207,14 @@ class TillApiTest {
         awaited(till, "/sales/4712/refunds", "{}")
                 .body("refund.state", equalTo("final"), "sale.undone", equalTo(true))
                 .body("refund.takenBack.quantity", equalTo("5"));
+        as(ADMIN)
+                .get("/transfers?idempotencyKey=4712")
+                .then()
+                .body("requests.kind", contains("sale"), "requests.open", contains(false));
+        as(ADMIN)
+                .get("/transfers?memo=4712&asset=" + points)
+                .then()
+                .body("transfers.operations.kind.flatten()", hasItems("redeem", "issue", "refund"));
         post(till, "/sales/4712/refunds", "{}").statusCode(202).body("repeated", equalTo(true));
         refused(post(till, "/sales", sale), 409, "order-undone");
         String reader = post(ADMIN, "/keys", "{'name':'accounts','role':'reader'}")
@@ -223,6 +231,12 @@ class TillApiTest {
     }
 
     private void provesAndSettlesTheSale() {
+        String statement = cards.replace("/cards", "/statement?asset=" + points);
+        Rounds.await()
+                .untilAsserted(() -> as(ADMIN)
+                        .get(statement)
+                        .then()
+                        .body("rows.shownAs", hasItems("issue", "sale", "earning", "refund")));
         String settlement = "/wallets/" + bakery + "/settlement";
         String sale = as(ADMIN)
                 .get(settlement + "?from=2020-01-01&asset=" + points)

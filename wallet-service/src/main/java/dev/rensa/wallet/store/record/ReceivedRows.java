@@ -23,22 +23,28 @@ public final class ReceivedRows {
             "id, wallet_id, account_index, recipient, amount, operations, request_id, chain, " + PaymentTerms.COLUMNS
                     + ", " + ReceivedStep.COLUMNS;
 
-    public static final String SELECT =
-            "SELECT " + COLUMNS + ", " + NetworkNumbers.HASH + " AS network_hash FROM received";
+    /** The columns that {@link #read} needs. */
+    public static final String SELECTED = COLUMNS + ", " + NetworkNumbers.HASH + " AS network_hash";
+
+    public static final String SELECT = "SELECT " + SELECTED + " FROM received";
 
     /** Takes a network, and needs a comparison for the id. The sum keeps the planner from the indexes of heights. */
     public static final String BY_ID = " WHERE network + 0 = " + NetworkNumbers.OF_HASH + " AND id";
 
-    private static final String INSERT = Sql.insert("received", COLUMNS + ", network");
+    private static final RowWriter.Insert INSERT = RowWriter.Insert.into("received", COLUMNS + ", network");
 
     private ReceivedRows() {}
 
     /** Inserts payments that have never lost their block. */
     public static void insert(Sql sql, List<ReceivedPayment> payments) throws SQLException {
+        insert(sql, RowWriter.CURRENT, payments);
+    }
+
+    public static void insert(Sql sql, RowWriter writer, List<ReceivedPayment> payments) throws SQLException {
         Map<BlockHash, Long> networks =
                 NetworkNumbers.assign(sql, payments.stream().map(ReceivedPayment::network));
         List<List<@Nullable Object>> furtherTerms = new ArrayList<>();
-        sql.batch(INSERT, payments, payment -> {
+        writer.insert(sql, INSERT, payments, payment -> {
             PaymentTerms terms = new PaymentTerms(payment);
             furtherTerms.addAll(terms.further(payment.id().toBytes()));
             ReceivedAssets assets = payment.assets();
@@ -58,15 +64,16 @@ public final class ReceivedRows {
                     ReceivedStep.of(payment, 0).values(),
                     networks.get(payment.network()));
         });
-        PaymentTerms.insertFurther(sql, "received", furtherTerms);
+        PaymentTerms.insertFurther(sql, writer, "received", furtherTerms);
     }
 
     public static ReceivedPayment read(ResultSet row) throws SQLException {
-        return read(row, ReceivedStep.read(row));
+        return read(row, ReceivedStep.read(row), new WalletId(row.getString("wallet_id")), row.getInt("account_index"));
     }
 
-    /** The payment as it was after a step. */
-    public static ReceivedPayment read(ResultSet row, ReceivedStep step) throws SQLException {
+    /** The payment as it was after a step, in the wallet that had its account then. */
+    public static ReceivedPayment read(ResultSet row, ReceivedStep step, WalletId wallet, int account)
+            throws SQLException {
         PublicKey recipient = PublicKey.of(row.getBytes("recipient"));
         byte[] sender = row.getBytes("counterparty");
         byte[] operations = row.getBytes("operations");
@@ -76,8 +83,8 @@ public final class ReceivedRows {
                 BlockHash.of(row.getBytes("network_hash")),
                 Hash.of(row.getBytes("id")),
                 operations == null ? ofCoins : ReceivedPayment.Kind.ASSETS,
-                new WalletId(row.getString("wallet_id")),
-                row.getInt("account_index"),
+                wallet,
+                account,
                 recipient,
                 sender == null ? null : PublicKey.of(sender),
                 Amount.ofMon(row.getLong("amount")),
