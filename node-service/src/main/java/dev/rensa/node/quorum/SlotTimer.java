@@ -1,7 +1,14 @@
 package dev.rensa.node.quorum;
 
+import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.genesis.Genesis;
+import dev.rensa.protocol.quorum.Validators;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.NavigableMap;
 import java.util.OptionalLong;
+import java.util.TreeMap;
 import java.util.function.LongSupplier;
 
 /**
@@ -20,8 +27,7 @@ final class SlotTimer {
 
     /**
      * The leader timeouts. Each expired timeout moves one step up, and each final block one step down. So
-     * the timeout stays long while links are slow. A quick block moves several steps down, because a liar can make
-     * timeouts expire more often than blocks become final.
+     * the timeout stays long while links are slow. Quick blocks move {@linkplain #measure several steps} down.
      */
     private static final long[] TIMEOUTS_MILLIS = {
         2_000, 2_500, 3_000, 3_500, 4_000, 4_500, 5_000, 7_000, 10_000, 15_000, 22_000, 33_000, 50_000, 75_000, 100_000
@@ -48,10 +54,15 @@ final class SlotTimer {
     private long slotSinceMillis;
     private OptionalLong busySinceMillis = OptionalLong.empty();
 
-    /** When the timeout of the current slot began to run, and for how long that of the slot before has run. */
+    /** When the timeout of the current slot began to run. */
     private OptionalLong runningSinceMillis = OptionalLong.empty();
 
-    private OptionalLong lastRunMillis = OptionalLong.empty();
+    /** For how long it has run in each recent slot that has ended since the newest final block. */
+    private final NavigableMap<Long, Long> runMillisBySlot = new TreeMap<>();
+
+    /** The same for each leader's newest final block, since the last measurement. */
+    private final Map<PublicKey, Long> runMillisByLeader = new HashMap<>();
+
     private long lastBlockMillis;
     private long repeatedMillis;
 
@@ -72,22 +83,27 @@ final class SlotTimer {
     void finalized(long proposedMillis) {
         lastBlockMillis = proposedMillis;
         timeout = Math.max(0, timeout - 1);
-        // The block was notarized in the current slot or in the one before.
-        lastRunMillis.ifPresent(
-                before -> lowerTo(MARGIN * Math.max(before, runMillis().orElse(0))));
+        runMillisBySlot.clear();
         slot = 0;
     }
 
-    private void lowerTo(long enoughMillis) {
-        while (timeout > 0 && TIMEOUTS_MILLIS[timeout - 1] >= enoughMillis) {
-            timeout--;
+    /**
+     * Notes how long a block took that has become final, and lowers the timeout to what recent blocks have needed. A
+     * liar can make timeouts expire more often than blocks become final, so one step per block would not do. The liar's
+     * own quick blocks must not keep the timeout too short for honest leaders, so it takes blocks of f + 1 leaders.
+     */
+    void measure(long proposedSlot, Validators validators) {
+        Long runMillis = runMillisBySlot.get(proposedSlot);
+        if (runMillis != null) {
+            runMillisByLeader.put(validators.leader(proposedSlot), runMillis);
         }
-    }
-
-    private OptionalLong runMillis() {
-        return runningSinceMillis.isPresent()
-                ? OptionalLong.of(now.getAsLong() - runningSinceMillis.getAsLong())
-                : OptionalLong.empty();
+        if (runMillisByLeader.size() > validators.tolerated()) {
+            long enoughMillis = MARGIN * Collections.max(runMillisByLeader.values());
+            while (timeout > 0 && TIMEOUTS_MILLIS[timeout - 1] >= enoughMillis) {
+                timeout--;
+            }
+            runMillisByLeader.clear();
+        }
     }
 
     /** Restarts the timeout if the current slot has changed. */
@@ -95,7 +111,8 @@ final class SlotTimer {
         if (current != slot) {
             timeout = Math.min(TIMEOUTS_MILLIS.length - 1, timeout + (hasTimedOut ? 1 : 0));
             hasTimedOut = false;
-            lastRunMillis = runMillis();
+            runningSinceMillis.ifPresent(since -> runMillisBySlot.put(slot, now.getAsLong() - since));
+            runMillisBySlot.headMap(current - Slots.AHEAD).clear();
             slot = current;
             slotSinceMillis = now.getAsLong();
             idle();

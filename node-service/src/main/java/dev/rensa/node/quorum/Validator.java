@@ -170,7 +170,9 @@ final class Validator {
         if (reached.equals(before)) {
             return;
         }
-        timer.finalized(candidates.find(reached.tip()).map(it -> it.seenMillis).orElseGet(node::nowMillis));
+        Optional<Candidate> block = candidates.find(reached.tip());
+        block.ifPresent(it -> timer.measure(Proposal.of(it.block.header()).slot(), before.validators()));
+        timer.finalized(block.map(it -> it.seenMillis).orElseGet(node::nowMillis));
         tally.moveTo(reached);
         tally.attendance().reached(node.height(), node.nowMillis());
         own.keepOnlyAfter(reached);

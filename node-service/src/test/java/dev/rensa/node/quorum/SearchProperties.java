@@ -54,17 +54,19 @@ final class SearchProperties {
         }
     }
 
-    /** Compares the votes of each run with each other, and those of one key on different volumes. */
-    static void checkNoContradiction(SearchHistory history) {
-        for (SearchLife life : history.lives()) {
-            for (Run run : life.runs()) {
-                for (Statement vote :
-                        run.step() == null ? List.<Statement>of() : run.step().statements()) {
-                    if (run.before().cast().intersects(vote.contradicting)) {
-                        throw contradiction(vote, life, history.replace(life, life.with(List.of(run))));
-                    }
-                }
+    /** Compares the votes of a run's last step with its earlier ones. */
+    static void checkLastStep(SearchHistory history, SearchLife life, Run run) {
+        for (Statement vote :
+                run.step() == null ? List.<Statement>of() : run.step().statements()) {
+            if (run.before().cast().intersects(vote.contradicting)) {
+                throw contradiction(vote, life, history.replace(life, life.with(List.of(run))));
             }
+        }
+    }
+
+    /** Compares the votes of one key on different volumes. */
+    static void checkLostVotes(SearchHistory history) {
+        for (SearchLife life : history.lives()) {
             for (SearchLife earlier : history.lives()) {
                 if (earlier.key() == life.key() && earlier.loss() < life.loss()) {
                     compare(history, earlier, life);

@@ -19,6 +19,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
@@ -31,6 +32,7 @@ final class SearchRuns {
     private final SearchHistory history;
     private final SearchLife life;
     private final Predicate<SearchDebt> hasRoom;
+    private final Consumer<Run> whenFound;
     private final boolean losesVolume;
 
     /** The votes that no further certificate can need. */
@@ -44,7 +46,8 @@ final class SearchRuns {
     /** A step, with the debt that its answers add. */
     private record Way(Step step, Bits answers, boolean usesNewestCertificate) {}
 
-    private SearchRuns(SearchHistory history, SearchLife life) {
+    private SearchRuns(SearchHistory history, SearchLife life, Consumer<Run> whenFound) {
+        this.whenFound = whenFound;
         this.history = history;
         this.life = life;
         this.hasRoom = history.roomFor(life);
@@ -56,9 +59,13 @@ final class SearchRuns {
                                 .anyMatch(formed -> formed.epoch == vote.epoch && formed.slot > vote.slot));
     }
 
-    /** The life with all its continuations, and without the runs that are impossible or that others cover. */
-    static SearchLife explore(SearchHistory history, SearchLife life) {
-        return new SearchRuns(history, life).explore();
+    /**
+     * The life with all its continuations, and without the runs that are impossible or that others cover.
+     *
+     * @param whenFound gets each new run that is possible, also one that another covers
+     */
+    static SearchLife explore(SearchHistory history, SearchLife life, Consumer<Run> whenFound) {
+        return new SearchRuns(history, life, whenFound).explore();
     }
 
     private SearchLife explore() {
@@ -76,6 +83,9 @@ final class SearchRuns {
     private void add(Run found) {
         if (!hasRoom.test(found.debt())) {
             return;
+        }
+        if (!found.isExplored()) {
+            whenFound.accept(found);
         }
         Run run = found.explored(forgotten.computeIfAbsent(found.state(), this::forgottenIn));
         List<Run> known = runs.computeIfAbsent(run.state(), _ -> new ArrayList<>(2));

@@ -83,6 +83,12 @@ public final class VotingSearch {
                 List.of(ledger, key, hasLostVolume), _ -> new SearchStates(scene, ledger, key, hasLostVolume));
     }
 
+    private void checkStep(SearchHistory history, SearchLife life, SearchLife.Run run) {
+        if (properties.contains(Property.NO_CONTRADICTION)) {
+            SearchProperties.checkLastStep(history, life, run);
+        }
+    }
+
     private void visit(SearchHistory unexplored) {
         if (!unexplored.isPossible()) {
             return;
@@ -95,10 +101,10 @@ public final class VotingSearch {
             SearchProperties.checkFinalBlocksAreAccepted(unexplored);
         }
         SearchHistory history = unexplored.with(unexplored.lives().stream()
-                .map(life -> SearchRuns.explore(unexplored, life))
+                .map(life -> SearchRuns.explore(unexplored, life, run -> checkStep(unexplored, life, run)))
                 .toList());
         if (properties.contains(Property.NO_CONTRADICTION)) {
-            SearchProperties.checkNoContradiction(history);
+            SearchProperties.checkLostVotes(history);
         }
         List<Integer> losers = history.roles().losers();
         if (history.losses().size() < losers.size()) {

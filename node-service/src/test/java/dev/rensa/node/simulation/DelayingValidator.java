@@ -7,7 +7,6 @@ import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PrivateKey;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.quorum.Proposal;
-import dev.rensa.protocol.quorum.Vote;
 import dev.rensa.protocol.quorum.VoteKind;
 import dev.rensa.protocol.quorum.VoteStatement;
 import java.util.HashMap;
@@ -90,6 +89,7 @@ final class DelayingValidator {
     private final Map<Long, List<Block>> ownBlocks = new HashMap<>();
 
     private final Map<Long, BlockHash> proposals = new HashMap<>();
+    private final Set<Long> finalizing = new HashSet<>();
     private final Set<List<Object>> begun = new HashSet<>();
 
     DelayingValidator(World world, PrivateKey key, Plan plan) {
@@ -111,11 +111,9 @@ final class DelayingValidator {
 
     private void tick() {
         world.schedule().after(TICK_MILLIS, this::tick);
-        script.takeHeard().stream()
-                .flatMap(message -> ConsensusMessages.votesIn(message).stream())
-                .map(Vote::statement)
-                .filter(statement -> statement.kind() == VoteKind.NOTARIZE)
-                .forEach(statement -> proposals.putIfAbsent(statement.slot(), statement.block()));
+        for (Message message : script.takeHeard()) {
+            ConsensusMessages.votesIn(message).forEach(vote -> hear(vote.statement()));
+        }
         for (SimulatedNode node : world.nodes()) {
             long slot = node.slot();
             PublicKey leader = node.epoch().validators().leader(slot);
@@ -136,6 +134,14 @@ final class DelayingValidator {
         }
     }
 
+    private void hear(VoteStatement vote) {
+        if (vote.kind() == VoteKind.NOTARIZE) {
+            proposals.putIfAbsent(vote.slot(), vote.block());
+        } else if (vote.kind() == VoteKind.FINALIZE) {
+            finalizing.add(vote.slot());
+        }
+    }
+
     private int placeOf(PublicKey validator, SimulatedNode node) {
         List<PublicKey> keys = node.validators();
         return Math.floorMod(keys.indexOf(validator) - keys.indexOf(key()), keys.size());
@@ -145,7 +151,7 @@ final class DelayingValidator {
         if (node.slot() != slot) {
             return;
         }
-        if (!node.chain().isTemplateReady() || node.epoch().tipSlot() < lastProposalBefore(slot)) {
+        if (!node.chain().isTemplateReady() || awaitsFinality(node, slot)) {
             later(TICK_MILLIS, () -> propose(node, slot, offer));
             return;
         }
@@ -161,9 +167,9 @@ final class DelayingValidator {
         vote(node, slot, VoteKind.NOTARIZE, block.hash());
     }
 
-    /** The block of the slot before must become final first, or nobody would vote for the next. */
-    private long lastProposalBefore(long slot) {
-        return proposals.containsKey(slot - 1) ? slot - 1 : 0;
+    /** A node that has voted to finalize in the slot before votes for no new block until that one is final. */
+    private boolean awaitsFinality(SimulatedNode node, long slot) {
+        return node.epoch().tipSlot() < slot - 1 && finalizing.contains(slot - 1);
     }
 
     /** Votes for the block of a slot, as soon as there is one. */

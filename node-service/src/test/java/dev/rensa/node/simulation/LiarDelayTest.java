@@ -3,12 +3,18 @@ package dev.rensa.node.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rensa.node.peer.message.Message;
+import dev.rensa.node.simulation.DelayingValidator.Offer;
 import dev.rensa.node.simulation.DelayingValidator.Plan;
+import dev.rensa.node.simulation.DelayingValidator.Treatment;
 import dev.rensa.protocol.crypto.PrivateKey;
+import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.protocol.quorum.Proposal;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Random;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -63,7 +69,7 @@ class LiarDelayTest {
 
     /** A liar can make timeouts expire in the slots of honest leaders too, if it keeps its own payments from them. */
     @Test
-    void shouldForgetLongTimeoutsAfterOneQuickBlock() {
+    void shouldForgetLongTimeoutsAfterQuickBlocksOfTwoLeaders() {
         World world = World.atDefaultSpacing(1, 4);
         world.network().mesh().start();
         world.addNodes(3).runFor(1_000);
@@ -73,16 +79,64 @@ class LiarDelayTest {
         payer.pay();
         payer.pass(60_000);
         world.network().use(Wire.HONEST);
-        do {
+        for (int blocks = 0; blocks < 4 || !payer.isLedBy(liar); blocks++) {
             payer.pay();
             payer.awaitAll();
-        } while (!payer.isLedBy(liar));
+        }
         payer.slowestMillis = 0;
 
         payer.pay();
         payer.awaitAll();
 
         assertThat(payer.slowestMillis).isBetween(2_000L, 3_000L);
+    }
+
+    /** The blocks of honest leaders need longer than the first timeouts, and the liar's empty ones need no time. */
+    @Test
+    void shouldNotLetTheLiarsQuickBlocksKeepTheTimeoutsTooShort() {
+        World world = World.atDefaultSpacing(1, 4);
+        world.network().mesh().start();
+        world.addNodes(3).runFor(1_000);
+        Treatment quick = new Treatment(true, DelayingValidator.NEVER, 0, 0, Offer.BLOCK);
+        DelayingValidator liar = new DelayingValidator(
+                world, SimulatedNode.keyOf(3), (leader, _) -> leader == 0 ? quick : Treatment.SILENCE);
+        world.network().use(new SlowProposals(world, 3_500, liar.key()));
+        Payer payer = new Payer(world, world.nodes().getFirst());
+
+        payer.pay();
+        payer.awaitAll();
+
+        assertThat(payer.node.height()).as("the liar has made blocks meanwhile").isGreaterThan(2);
+        assertThat(payer.slowestMillis).isLessThan(40_000);
+    }
+
+    /** Holds back the blocks of all leaders but one. A later message on the same link takes them along. */
+    private record SlowProposals(World world, long millis, PublicKey spared, List<Held> held) implements Wire {
+
+        private record Held(Message block, List<SimulatedNode> link, long untilMillis) {}
+
+        SlowProposals(World world, long millis, PublicKey spared) {
+            this(world, millis, spared, new ArrayList<>());
+        }
+
+        @Override
+        public List<Message> carry(Message message, SimulatedNode from, SimulatedNode to) {
+            long now = world.schedule().nowMillis();
+            if (message instanceof Message.CompactBlock block
+                    && !from.epoch()
+                            .validators()
+                            .leader(Proposal.of(block.header()).slot())
+                            .equals(spared)) {
+                held.add(new Held(message, List.of(from, to), now + millis));
+                return List.of();
+            }
+            List<Held> due = held.stream()
+                    .filter(each -> each.link.equals(List.of(from, to)) && each.untilMillis <= now)
+                    .toList();
+            held.removeAll(due);
+            return Stream.concat(due.stream().map(Held::block), Stream.of(message))
+                    .toList();
+        }
     }
 
     /** The longest time from a payment's submission until it is final at that node. */

@@ -91,10 +91,12 @@ class MaliciousValidatorSimulationTest {
             }
         }
 
-        /** A lost disk has forgotten its arming. */
+        /** A lost disk has forgotten its arming. Two switches and their pauses can outlast one signal. */
         private void switchAtLast() {
             world.rulesPlan().arm(world, world.nodes().getFirst(), random, 1);
-            malicious.forEach(MaliciousValidator::arm);
+            for (int renewal = 0; renewal < 4; renewal++) {
+                world.schedule().after(30_000L * renewal, () -> malicious.forEach(MaliciousValidator::arm));
+            }
             world.rulesPlan().check(world);
         }
 
