@@ -6,9 +6,12 @@ import dev.rensa.cli.local.ProcessTable;
 import dev.rensa.cli.session.WalletSession;
 import dev.rensa.cli.status.Status;
 import dev.rensa.cli.status.WalletStatusReport;
+import dev.rensa.cli.terminal.CommandFailure;
+import dev.rensa.cli.terminal.ExitStatus;
 import dev.rensa.cli.terminal.Terminal;
 import dev.rensa.client.view.ServiceStatus;
 import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -33,14 +36,18 @@ public final class StatusCommand {
         }
         NetworkHome home = NetworkHome.of(terminal);
         Optional<ServiceStatus> wallet = home.wasStarted() ? session.statusIfAnswering() : Optional.empty();
-        Optional<ServiceStatus> refusing = wallet.filter(WalletStatusReport::refusesPayments);
-        if (ProcessTable.print(home, terminal, refusing.isPresent())) {
+        List<String> obstacles = wallet.map(ServiceStatus::obstacles)
+                .orElseGet(() -> home.wasStarted() ? ProcessTable.walletObstacles(home.settings()) : List.of());
+        boolean refuses = WalletStatusReport.refusesPayments(obstacles);
+        if (ProcessTable.print(home, terminal, refuses)) {
             terminal.say("");
             Status.print(home.settings().nodes(), terminal);
             wallet.ifPresent(status -> WalletStatusReport.printNotices(status.json(), terminal));
             IsolationWarning.print(home.settings(), terminal);
-            if (refusing.isPresent()) {
-                throw WalletStatusReport.cannotPay(refusing.get());
+            if (refuses) {
+                throw wallet.map(WalletStatusReport::cannotPay)
+                        .orElseGet(() -> new CommandFailure(
+                                ExitStatus.UNAVAILABLE, "not-ready", "The wallet cannot pay now. " + obstacles));
             }
         }
     }

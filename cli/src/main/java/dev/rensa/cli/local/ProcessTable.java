@@ -8,11 +8,24 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The first part of {@code ./rensa status}: which processes run, and why others have ended. */
 public final class ProcessTable {
 
     private ProcessTable() {}
+
+    /**
+     * The obstacles that the wallet's readiness probe names while it is up. The probe needs no API key, and also answers on
+     * a machine that is too busy for the status.
+     */
+    public static List<String> walletObstacles(NetworkSettings network) {
+        return HealthProbe.read(network.readiness(ProcessName.WALLET)).filter(probe -> probe.has("checks")).stream()
+                .flatMap(probe -> probe.list("checks", check -> check).stream())
+                .flatMap(check -> check.findObject("data").flatMap(data -> data.findText("obstacles")).stream())
+                .flatMap(codes -> Stream.of(codes.split(", ", -1)))
+                .toList();
+    }
 
     /** Prints the table, and tells whether any process runs. */
     public static boolean print(NetworkHome home, Terminal terminal, boolean walletRefuses) throws IOException {

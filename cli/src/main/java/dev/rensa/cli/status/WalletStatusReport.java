@@ -54,9 +54,8 @@ public final class WalletStatusReport {
     }
 
     /** Whether the wallet refuses all payments for a cause that no node's line shows. */
-    public static boolean refusesPayments(ServiceStatus status) {
-        return status.obstacles().stream()
-                .anyMatch(Set.of("database", "vault-locked", "too-many-open-transfers")::contains);
+    public static boolean refusesPayments(List<String> obstacles) {
+        return obstacles.stream().anyMatch(Set.of("database", "vault-locked", "too-many-open-transfers")::contains);
     }
 
     public static CommandFailure cannotPay(ServiceStatus status) {
