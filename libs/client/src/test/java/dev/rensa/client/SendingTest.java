@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpHandler;
 import dev.rensa.client.amount.Coins;
+import dev.rensa.client.amount.Quantity;
 import dev.rensa.client.error.ApprovalPendingException;
 import dev.rensa.client.error.NotFinalException;
 import dev.rensa.client.error.PaymentFailedException;
@@ -24,8 +25,10 @@ import dev.rensa.client.view.AccessKey;
 import dev.rensa.client.view.Payment;
 import dev.rensa.client.view.PaymentState;
 import dev.rensa.fixture.WalletAnswer;
+import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
@@ -143,7 +146,27 @@ class SendingTest {
                 .isInstanceOf(
                         second.meaning() == WalletAnswer.Meaning.NOT_NOW
                                 ? WalletUnavailableException.class
-                                : UnknownOutcomeException.class);
+                                : second.endsDoubt() ? RefusalException.class : UnknownOutcomeException.class);
+    }
+
+    @Test
+    void shouldKnowWhichRefusalsFollowTheLookUpOfTheKey() {
+        assertThat(Arrays.stream(RefusalReason.values()).filter(RefusalReason::followsKeyLookup))
+                .containsExactlyInAnyOrderElementsOf(WalletAnswer.AFTER_KEY_LOOKUP.stream()
+                        .map(RefusalReason::of)
+                        .toList());
+    }
+
+    @Test
+    void shouldStayInDoubtWhenAnotherShopUsesTheOrderNumber() {
+        Quantity point = new Quantity(BigDecimal.ONE, "POINT");
+        TillOrder atCafe = impatient.till("cafe").sale("7", "1234").spend(point);
+        TillOrder atBakery = impatient.till("bakery").sale("7", "1234").spend(point);
+        wallet.answers(LOST, problem(422, "insufficient-funds"), problem(423, "locked"));
+
+        assertThatThrownBy(atCafe::send).isInstanceOf(UnknownOutcomeException.class);
+        assertThatThrownBy(atBakery::send).isInstanceOf(RefusalException.class);
+        assertThatThrownBy(atCafe::send).isInstanceOf(UnknownOutcomeException.class);
     }
 
     @Test

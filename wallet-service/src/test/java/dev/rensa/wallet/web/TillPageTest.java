@@ -179,11 +179,39 @@ class TillPageTest extends PageTestBase {
         expectConsoleError("Failed to load resource");
     }
 
+    @Test
+    @Tag("long")
+    void shouldEndARefundWhoseRepetitionTheWalletHasLookedUpAndRefused() {
+        openTheShop();
+        giveOutCards();
+        setUpTheTill();
+        charge("100", Line.OPEN);
+        assertThat(answer()).containsText("Paid 100 ");
+        button(till, "Next customer").click();
+        newestSale().getByRole(AriaRole.BUTTON).click();
+        till.getByLabel("Refund").fill("30");
+        line = Line.DOWN;
+        button(till, "Undo the sale").click();
+        assertThat(title()).hasText("No answer yet");
+
+        refusal = WalletAnswer.ABOVE_SALE;
+        line = Line.REFUSES;
+
+        assertThat(answer()).hasAttribute("data-state", "refused");
+        line = Line.OPEN;
+        button(till, "Next customer").click();
+        till.evaluate("localStorage.clear()");
+        expectConsoleError("Failed to load resource");
+    }
+
     /** The till repeats a request by itself after each reload. A refused key leads to the form for the key. */
     private void survivesEachAnswer(Runnable loseAnswer) {
         loseAnswer.run();
         assertThat(title()).hasText("No answer yet");
         for (WalletAnswer second : WalletAnswer.values()) {
+            if (second.endsDoubt()) {
+                continue;
+            }
             refusal = second;
             line = Line.REFUSES;
             till.waitForResponse(response -> isOrder(response.request()), till::reload);

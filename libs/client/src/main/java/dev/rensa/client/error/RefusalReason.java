@@ -89,6 +89,10 @@ public enum RefusalReason {
     NOT_A_SALE,
     /** The refunds of a sale would exceed it. */
     REFUND_ABOVE_SALE,
+    /** The issuer has refunded the sale to another account than the card's. */
+    REFUNDED_ELSEWHERE,
+    /** The sale has failed, so there is nothing to undo. */
+    SALE_FAILED,
     /** Any other code, also one that is newer than this library. */
     OTHER;
 
@@ -111,6 +115,7 @@ public enum RefusalReason {
             case TRANSFER_LIMIT, DAY_LIMIT, TILL_LIMIT, RECIPIENT_NOT_ALLOWED, APPROVAL_NEEDED -> true;
             case INSUFFICIENT_FUNDS, ACCOUNT_FROZEN, NOT_MEMBER, CAP_EXCEEDED, LAST_DAY_PASSED, SYMBOL_TAKEN -> true;
             case NOT_ISSUER, NOT_TRANSFERABLE, NOT_CONTROLLABLE, CARD_REVOKED -> true;
+            case REFUND_ABOVE_SALE, REFUNDED_ELSEWHERE, SALE_FAILED -> true;
             default -> false;
         };
     }

@@ -2,6 +2,8 @@ package dev.rensa.client.http;
 
 import java.util.LinkedHashSet;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * The requests whose outcome a client does not know, by route and idempotency key. Thread-safe.
@@ -13,6 +15,9 @@ final class UnansweredKeys {
 
     /** Bounds the memory during a long outage. The oldest requests are forgotten first. */
     private static final int MAX_REQUESTS = 10_000;
+
+    /** An order number belongs to one shop, which only the query names. */
+    private static final Pattern SHOP = Pattern.compile("[?&]shop=[^&]*");
 
     private final Set<String> requests = new LinkedHashSet<>();
 
@@ -33,6 +38,7 @@ final class UnansweredKeys {
     }
 
     private static String nameOf(HttpCall call) {
-        return call + " " + call.key();
+        Matcher shop = SHOP.matcher(call.target);
+        return call + (shop.find() ? shop.group() : "") + " " + call.key();
     }
 }
