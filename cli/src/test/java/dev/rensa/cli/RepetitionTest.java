@@ -61,7 +61,7 @@ class RepetitionTest {
         answer(second);
 
         assertThat(List.of(run(PAY), run(CHARGE)))
-                .containsOnly(second.meaning() == WalletAnswer.Meaning.NOT_NOW ? 3 : 4);
+                .containsOnly(second.meaning() == WalletAnswer.Meaning.NOT_NOW ? 3 : second.endsDoubt() ? 1 : 4);
     }
 
     @Test
@@ -97,6 +97,39 @@ class RepetitionTest {
 
         assertThat(run(PAY)).isZero();
         assertThat(home.resolve(".local/state/rensa/open-requests")).isEmptyDirectory();
+    }
+
+    @Test
+    void shouldStayInDoubtWhenTheCommandItselfRefusesTheRepetition() {
+        String issue = "issue 1 POINT --to cafe --idempotency-key k1";
+        String point = "{'id':'" + "ab".repeat(32) + "','issuer':'rns1pcafe','today':'2026-12-26',"
+                + "'definition':{'symbol':'POINT','decimals':0,'utcOffsetMinutes':0}%s}";
+        wallet.on("GET /assets/POINT", point.formatted(",'issuerWalletId':'c'"))
+                .on("GET /transfers", "{'transfers':[]}")
+                .on("POST /wallets/c/operations", 502, WalletAnswer.PROXY_GATEWAY.body());
+        assertThat(run(issue)).isEqualTo(4);
+
+        wallet.on("GET /assets/POINT", point.formatted(""));
+
+        assertThat(run(issue)).isEqualTo(4);
+        assertThat(run(issue.replace("k1", "k2"))).isEqualTo(1);
+    }
+
+    @Test
+    void shouldStayInDoubtWhenAnotherWalletUsesTheKeyOrTheOrderNumber() {
+        String bakery = CAFE.replace("'c'", "'b'").replace("cafe", "bakery");
+        wallet.on("GET /wallets", "{'wallets':[" + CAFE + "," + bakery + "]}").on("GET /wallets/b", bakery);
+        answer(WalletAnswer.PROXY_GATEWAY);
+        assertThat(List.of(run(PAY), run(CHARGE + " --shop cafe"))).containsOnly(4);
+
+        wallet.on("POST /wallets/b/transfers", 422, "{'code':'day-limit'}")
+                .on("POST /sales", 422, "{'code':'till-limit'}");
+        assertThat(List.of(run(PAY.replace("cafe", "bakery")), run(CHARGE + " --shop bakery")))
+                .containsOnly(1);
+
+        answer(WalletAnswer.LOCKED);
+        assertThat(List.of(run(PAY), run(CHARGE + " --shop cafe"))).containsOnly(4);
+        assertThat(run(CHARGE + " --shop bakery")).isEqualTo(1);
     }
 
     private void answer(WalletAnswer answer) {

@@ -53,7 +53,7 @@ public final class PayCommands {
             @Option(names = "--account", paramLabel = "N", description = ACCOUNT) int account,
             @Mixin Sending sending) {
         WalletSession session = sending.session();
-        RensaWallet payer = session.names().wallet(from);
+        RensaWallet payer = sending.payer(from);
         String recipient = session.names().address(to);
         boolean isCoin = symbol == null || session.isCoin(symbol);
         Quantity quantity = symbol == null || isCoin
@@ -93,7 +93,7 @@ public final class PayCommands {
                     ArgumentTypes.amount(words.get(index)), session.asset(words.get(index + 1))));
         }
         String address = session.names().address(shop);
-        RensaWallet payer = session.names().wallet(from);
+        RensaWallet payer = sending.payer(from);
         session.intends(
                 new Intent.Spend(payer, amounts.size() == 1 ? amounts.getFirst().asset() : null));
         PaymentOrder order = payer.perform(amounts.stream()

@@ -149,7 +149,7 @@ public final class PayoutCommand {
 
     private RensaWallet payer(@Nullable Asset asset, Sending sending) {
         if (from != null) {
-            return sending.session().names().wallet(from);
+            return sending.payer(from);
         }
         if (!issue || asset == null) {
             throw CommandFailure.usage("Name the paying wallet with --from, or issue points with --asset and --issue.");

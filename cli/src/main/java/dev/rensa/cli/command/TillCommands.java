@@ -279,9 +279,12 @@ public final class TillCommands {
         String name;
 
         TillDesk till(WalletSession session) {
-            return name == null
-                    ? session.rensa().till()
-                    : session.rensa().till(session.names().wallet(name).id());
+            if (name == null) {
+                return session.rensa().till();
+            }
+            String shop = session.names().wallet(name).id();
+            session.openRequests().belongsTo(shop);
+            return session.rensa().till(shop);
         }
     }
 

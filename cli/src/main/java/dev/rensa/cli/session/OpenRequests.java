@@ -5,7 +5,6 @@ import dev.rensa.cli.terminal.ExitStatus;
 import dev.rensa.client.error.PaymentFailedException;
 import dev.rensa.client.error.PayoutIncompleteException;
 import dev.rensa.client.error.RefusalException;
-import dev.rensa.client.error.RefusalReason;
 import dev.rensa.client.error.SaleFailedException;
 import dev.rensa.client.error.WalletUnavailableException;
 import java.io.IOException;
@@ -15,6 +14,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,12 +26,17 @@ import org.jspecify.annotations.Nullable;
  *   <li>The repeated command meets a locked vault. Status 1 would mean "not paid", so the status is 4 again.
  *   <li>The third run gets the payment, and deletes the file.
  * </ol>
+ *
+ * <p>A key or an order number belongs to one wallet, so each wallet has its own file. While a command does not know its
+ * wallet, the file of any wallet counts.
  */
 public final class OpenRequests {
 
     private final WalletSession session;
     private @Nullable String name;
     private @Nullable String key;
+    private @Nullable String wallet;
+    private boolean hasEnded;
 
     OpenRequests(WalletSession session) {
         this.session = session;
@@ -47,25 +52,32 @@ public final class OpenRequests {
         key = idempotencyKey;
     }
 
+    /** Names the payer or the shop of this command's request. */
+    public void belongsTo(String walletId) {
+        wallet = walletId;
+    }
+
     /** Runs the call that sends the request. */
     public <T> T send(Supplier<T> call) {
-        boolean wasOpen = isOpen();
+        boolean wasOpen = file().filter(Files::exists).isPresent();
+        hasEnded = false;
         record(true);
         try {
             T result = call.get();
+            hasEnded = true;
             record(false);
             return result;
         } catch (RuntimeException failure) {
-            record(
-                    switch (failure) {
-                        case RefusalException refusal ->
-                            wasOpen && !refusal.reason().followsKeyLookup();
-                        case WalletUnavailableException _, IllegalArgumentException _ -> wasOpen;
-                        case PaymentFailedException _, SaleFailedException _ -> false;
-                        case PayoutIncompleteException incomplete ->
-                            incomplete.payout().openLines() > 0;
-                        default -> true;
-                    });
+            hasEnded = switch (failure) {
+                case RefusalException refusal -> refusal.reason().followsKeyLookup();
+                case PaymentFailedException _, SaleFailedException _ -> true;
+                case PayoutIncompleteException incomplete -> incomplete.payout().openLines() == 0;
+                default -> false;
+            };
+            boolean changedNothing = failure instanceof RefusalException
+                    || failure instanceof WalletUnavailableException
+                    || failure instanceof IllegalArgumentException;
+            record(!hasEnded && (wasOpen || !changedNothing));
             throw failure;
         }
     }
@@ -74,7 +86,7 @@ public final class OpenRequests {
     public CommandFailure reconsider(CommandFailure failure) {
         boolean isRefusal =
                 failure.status() == ExitStatus.REFUSED || (failure.status() == ExitStatus.USAGE && !failure.isUsage());
-        if (!isRefusal || RefusalReason.of(failure.code()).followsKeyLookup() || !isOpen()) {
+        if (!isRefusal || hasEnded || !isOpen()) {
             return failure;
         }
         CommandFailure open = new CommandFailure(
@@ -87,7 +99,15 @@ public final class OpenRequests {
     }
 
     private boolean isOpen() {
-        return file().filter(Files::exists).isPresent();
+        Path open = (wallet == null ? fileOf("") : file()).orElse(null);
+        if (open == null) {
+            return false;
+        }
+        try (Stream<Path> files = Files.list(open.getParent())) {
+            return files.anyMatch(each -> each.toString().startsWith(open.toString()));
+        } catch (IOException _) {
+            return false;
+        }
     }
 
     private void record(boolean isOpen) {
@@ -106,7 +126,12 @@ public final class OpenRequests {
         });
     }
 
+    /** Without a wallet, the API key stands for it, because a till's key implies its shop. */
     private Optional<Path> file() {
+        return fileOf(hash(wallet == null ? session.apiKey().orElse("") : wallet));
+    }
+
+    private Optional<Path> fileOf(String owner) {
         if (name == null) {
             return Optional.empty();
         }
@@ -114,9 +139,11 @@ public final class OpenRequests {
                 .variable("XDG_STATE_HOME")
                 .map(Path::of)
                 .or(() -> session.terminal().variable("HOME").map(home -> Path.of(home, ".local", "state")))
-                .flatMap(state -> session.findUrl().map(url -> {
-                    byte[] request = (url + " " + name).getBytes(StandardCharsets.UTF_8);
-                    return state.resolve("rensa/open-requests/" + UUID.nameUUIDFromBytes(request));
-                }));
+                .flatMap(state -> session.findUrl()
+                        .map(url -> state.resolve("rensa/open-requests/" + hash(url + " " + name) + "." + owner)));
+    }
+
+    private static String hash(String text) {
+        return UUID.nameUUIDFromBytes(text.getBytes(StandardCharsets.UTF_8)).toString();
     }
 }

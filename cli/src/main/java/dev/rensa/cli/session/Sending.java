@@ -79,9 +79,17 @@ public final class Sending {
         return key;
     }
 
+    /** The wallet that pays. */
+    public RensaWallet payer(String name) {
+        RensaWallet payer = session.names().wallet(name);
+        session.openRequests().belongsTo(payer.id());
+        return payer;
+    }
+
     /** The wallet of an asset's issuer. Keys belong to one wallet, so a former issuer may have used the user's key. */
     public RensaWallet issuer(Asset asset) {
         RensaWallet issuer = session.issuer(asset);
+        session.openRequests().belongsTo(issuer.id());
         if (key != null) {
             session.rensa()
                     .payments()
