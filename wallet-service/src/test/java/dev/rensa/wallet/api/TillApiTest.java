@@ -20,6 +20,8 @@ import dev.rensa.wallet.fixture.Rounds;
 import dev.rensa.wallet.node.Nodes;
 import dev.rensa.wallet.shop.customer.Customers;
 import dev.rensa.wallet.transfer.RequestLoad;
+import dev.rensa.wallet.transfer.recovery.RecoveryPhase;
+import dev.rensa.wallet.transfer.recovery.RecoveryWait;
 import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import io.quarkus.tls.TlsConfigurationRegistry;
@@ -34,6 +36,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
@@ -57,6 +60,9 @@ class TillApiTest {
 
     @Inject
     Customers customers;
+
+    @Inject
+    RecoveryPhase phase;
 
     @Inject
     RequestLoad load;
@@ -197,6 +203,16 @@ class TillApiTest {
         refused(as(till).get("/sales/4712").then(), 404, "unknown-order");
     }
 
+    /** The tracker may end the phase while the search waits. */
+    private void answersAKeyWithoutTransfersOnlyAfterTheRecovery(String key) {
+        phase.update(phase.state(), Set.of(RecoveryWait.BLOCKS), Set.of());
+        int status = as(ADMIN).get("/transfers?idempotencyKey=" + key).statusCode();
+        boolean hasEnded = phase.mayAnswerNotFound();
+        phase.update(phase.state(), Set.of(), Set.of());
+
+        assertThat(status).isIn(hasEnded ? List.of(200, 503) : List.of(503));
+    }
+
     private void sellsAndUndoes() {
         String sale = sale("'quantity':'120','earnQuantity':'5'");
         awaited(till, "/sales", sale)
@@ -211,6 +227,7 @@ class TillApiTest {
                 .get("/transfers?idempotencyKey=4712")
                 .then()
                 .body("requests.kind", contains("sale"), "requests.open", contains(false));
+        answersAKeyWithoutTransfersOnlyAfterTheRecovery("4712");
         as(ADMIN)
                 .get("/transfers?memo=4712&asset=" + points)
                 .then()

@@ -94,18 +94,22 @@ public final class PaymentPages {
 
     private record Found(List<Transfer> transfers, List<PaymentViews.KeyedRequestView> requests) {}
 
-    /** An empty answer says that nothing has the key, so it waits until the wallet knows its past. */
+    /** An answer without transfers says that the key has paid nothing, so it waits until the wallet knows its past. */
     private Found withKey(PaymentFilter filter, String key, boolean isFirstPage, Supplier<List<Transfer>> read) {
-        Found nothing = new Found(List.of(), List.of());
-        return phase.find(() -> {
-                    List<PaymentViews.KeyedRequestView> requests = new ArrayList<>();
-                    if (isFirstPage) {
-                        requests.addAll(keys.withoutTransfers(filter, key));
-                        requests.addAll(keys.ofAssets(filter, key));
-                    }
-                    return Optional.of(new Found(read.get(), requests)).filter(found -> !found.equals(nothing));
-                })
-                .orElse(nothing);
+        Supplier<Found> lookup = () -> {
+            List<PaymentViews.KeyedRequestView> requests = new ArrayList<>();
+            if (isFirstPage) {
+                requests.addAll(keys.withoutTransfers(filter, key));
+                requests.addAll(keys.ofAssets(filter, key));
+            }
+            return new Found(read.get(), requests);
+        };
+        Found found = lookup.get();
+        if (!found.transfers().isEmpty()) {
+            return found;
+        }
+        phase.require(phase::mayAnswerNotFound);
+        return lookup.get();
     }
 
     /** One transfer with the time of its block. */
