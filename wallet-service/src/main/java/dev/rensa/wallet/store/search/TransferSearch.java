@@ -116,11 +116,11 @@ public final class TransferSearch {
      * changed over an hour after its acceptance. An id begins with the time of the acceptance. With CASE, PostgreSQL expects few rows.
      */
     public static String isDelayedSql(Dialect dialect) {
-        String anHourEarlier = dialect == Dialect.SQLITE
-                ? "unhex(printf('%012x', max(updated_at - 3600000, 0)))"
-                : "substr(int8send(GREATEST(updated_at - 3600000, 0)), 3)";
-        return "height IS NOT NULL AND CASE WHEN " + TransferFlag.WAS_RECOGNISED.isSetSql() + " OR sent.id < "
-                + anHourEarlier + " THEN 1 ELSE 0 END = 1";
+        String isAnHourOlder = dialect == Dialect.SQLITE
+                ? "hex(sent.id) < printf('%012X', max(updated_at - 3600000, 0))"
+                : "sent.id < substr(int8send(GREATEST(updated_at - 3600000, 0)), 3)";
+        return "height IS NOT NULL AND CASE WHEN " + TransferFlag.WAS_RECOGNISED.isSetSql() + " OR " + isAnHourOlder
+                + " THEN 1 ELSE 0 END = 1";
     }
 
     private Source delayedIn(Source source, PaymentLists.Heights heights) {
