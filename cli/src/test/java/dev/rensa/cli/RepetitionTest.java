@@ -118,18 +118,20 @@ class RepetitionTest {
     @Test
     void shouldStayInDoubtWhenAnotherWalletUsesTheKeyOrTheOrderNumber() {
         String bakery = CAFE.replace("'c'", "'b'").replace("cafe", "bakery");
-        wallet.on("GET /wallets", "{'wallets':[" + CAFE + "," + bakery + "]}").on("GET /wallets/b", bakery);
         answer(WalletAnswer.PROXY_GATEWAY);
         assertThat(List.of(run(PAY), run(CHARGE + " --shop cafe"))).containsOnly(4);
 
-        wallet.on("POST /wallets/b/transfers", 422, "{'code':'day-limit'}")
+        wallet.on("GET /wallets", "{'wallets':[" + bakery + "]}")
+                .on("GET /wallets/b", bakery)
+                .on("POST /wallets/b/transfers", 422, "{'code':'day-limit'}")
                 .on("POST /sales", 422, "{'code':'till-limit'}");
         assertThat(List.of(run(PAY.replace("cafe", "bakery")), run(CHARGE + " --shop bakery")))
                 .containsOnly(1);
 
         answer(WalletAnswer.LOCKED);
-        assertThat(List.of(run(PAY), run(CHARGE + " --shop cafe"))).containsOnly(4);
         assertThat(run(CHARGE + " --shop bakery")).isEqualTo(1);
+        wallet.on("GET /wallets", "{'wallets':[" + CAFE + "]}");
+        assertThat(List.of(run(PAY), run(CHARGE + " --shop cafe"))).containsOnly(4);
     }
 
     private void answer(WalletAnswer answer) {
