@@ -109,7 +109,7 @@ class UpAndDownIT {
 
         var status = rensa.run("status");
 
-        assertThat(status.output()).containsPattern("wallet .* cannot pay").contains("[vault-locked]");
+        assertThat(status.output()).containsPattern("wallet .* cannot pay").contains("The vault is locked");
         assertThat(status.exitCode()).isEqualTo(3);
     }
 

@@ -8,6 +8,7 @@ import dev.rensa.wallet.access.KeyRing;
 import dev.rensa.wallet.api.caller.Caller;
 import dev.rensa.wallet.api.common.Presenter;
 import dev.rensa.wallet.backup.Backups;
+import dev.rensa.wallet.key.VaultLockedException;
 import dev.rensa.wallet.node.Network;
 import dev.rensa.wallet.node.NodeHealth;
 import dev.rensa.wallet.node.Nodes;
@@ -103,7 +104,7 @@ public class StatusResource {
                 nodes.network()
                         .map(network -> network.confirmations(settings.confirmations()))
                         .orElse(settings.confirmations()),
-                unlessDatabaseFails(faucet::wallet)
+                ifAvailable(faucet::wallet)
                         .filter(_ -> !isLimited)
                         .map(wallet ->
                                 presenter.address(wallet.accounts().getFirst().key()))
@@ -120,7 +121,7 @@ public class StatusResource {
                 NodeHealth.standstillOf(nodes.health()).orElse(null),
                 isLimited ? true : null,
                 StatusViews.RecoveryPhaseView.of(phase.state()),
-                unlessDatabaseFails(backups::lastRestore)
+                ifAvailable(backups::lastRestore)
                         .filter(_ -> !isLimited)
                         .map(StatusViews.LostPeriodView::of)
                         .orElse(null),
@@ -130,15 +131,15 @@ public class StatusResource {
                         : present.stream().map(StatusViews.ObstacleView::of).toList());
     }
 
-    /** The status explains an outage of the database, so it must not wait for the database then. */
-    private <T> Optional<T> unlessDatabaseFails(Supplier<Optional<T>> read) {
+    /** The status explains an outage of the database and a locked vault, so it must answer without them. */
+    private <T> Optional<T> ifAvailable(Supplier<Optional<T>> read) {
         try {
             return obstacles.has(Obstacle.DATABASE)
                             || progress.commonWait().isPresent()
                             || writer.progress().stall().isPresent()
                     ? Optional.empty()
                     : read.get();
-        } catch (DatabaseException e) {
+        } catch (DatabaseException | VaultLockedException e) {
             return Optional.empty();
         }
     }
