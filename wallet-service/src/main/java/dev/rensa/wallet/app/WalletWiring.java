@@ -31,7 +31,6 @@ import dev.rensa.wallet.shop.store.ShopRows;
 import dev.rensa.wallet.store.DueTimes;
 import dev.rensa.wallet.store.JdbcArchive;
 import dev.rensa.wallet.store.WalletDatabase;
-import dev.rensa.wallet.store.conversion.Conversion;
 import dev.rensa.wallet.transfer.tracking.BlockListener;
 import dev.rensa.wallet.transfer.tracking.Tracker;
 import dev.rensa.wallet.transfer.writer.TransferWriter;
@@ -154,13 +153,8 @@ class WalletWiring {
             String copy = config.postgresql().enabled()
                     ? "save the database with pg_dump"
                     : "copy the folder " + config.dataDir().toAbsolutePath();
-            String warning = new Conversion(schema.getConfiguration().getDataSource()).isDue()
-                    ? " Do not start this release yet: its start converts the database for good."
-                    : "";
-            throw new IllegalStateException("the database is of an earlier release." + warning
-                    + " For a backup, start the earlier release, and download one under Administration on its page."
-                    + " Or stop the wallet, " + copy + ", and keep the master secret or passphrase with the copy."
-                    + " See docs/operate/upgrades.md#without-helm-upgrade");
+            throw new IllegalStateException(
+                    EarlierDatabase.backupAdvice(schema.getConfiguration().getDataSource(), copy));
         }
         return new WalletDatabase(schema.getConfiguration().getDataSource());
     }

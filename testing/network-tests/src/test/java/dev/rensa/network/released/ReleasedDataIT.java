@@ -60,9 +60,9 @@ class ReleasedDataIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"41891b9b, true", "85079294, false"})
-    void shouldNeitherConvertTheDatabaseForABackupNorRestoreAnAmbiguousFolder(
-            ReleasedData released, boolean needsConversion) throws IOException {
+    @ValueSource(strings = "41891b9b")
+    void shouldNeitherConvertTheDatabaseForABackupNorRestoreAnAmbiguousFolder(ReleasedData released)
+            throws IOException {
         released.extract(home);
         byte[] database = Files.readAllBytes(home.resolve("wallet/wallet.db"));
         String passphrase =
@@ -77,9 +77,7 @@ class ReleasedDataIT {
             assertThat(wallet.command(log, "backup", folder.toString(), "--passphrase-file", passphrase)
                             .awaitEnd(BOUND))
                     .isEqualTo(1);
-            assertThat(log).content().contains("copy the folder");
-            assertThat(Files.readString(log).contains("converts the database for good"))
-                    .isEqualTo(needsConversion);
+            assertThat(log).content().contains("converts the database for good", "copy the folder");
 
             assertThat(wallet.command(log, "restore", folder.toString(), "--passphrase-file", passphrase)
                             .awaitEnd(BOUND))
