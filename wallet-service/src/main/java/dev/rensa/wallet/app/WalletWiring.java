@@ -153,11 +153,8 @@ class WalletWiring {
             String copy = config.postgresql().enabled()
                     ? "save the database with pg_dump"
                     : "copy the folder " + config.dataDir().toAbsolutePath();
-            throw new IllegalStateException("the database is of an earlier release. Do not start this release yet: its"
-                    + " start converts the database for good. For a backup, start the earlier release, and download one"
-                    + " under Administration on its page. Or stop the wallet, " + copy
-                    + ", and keep the master secret or"
-                    + " passphrase with the copy. See docs/operate/upgrades.md#without-helm-upgrade");
+            throw new IllegalStateException(
+                    EarlierDatabase.backupAdvice(schema.getConfiguration().getDataSource(), copy));
         }
         return new WalletDatabase(schema.getConfiguration().getDataSource());
     }
