@@ -176,7 +176,8 @@ record SearchHistory(
     }
 
     SearchHistory replace(SearchLife old, SearchLife life) {
-        return with(lives.stream().map(each -> each == old ? life : each).toList());
+        return with(
+                lives.stream().map(each -> each.isOnVolumeOf(old) ? life : each).toList());
     }
 
     /** Whether one run of each life gives every certificate its quorum, and every counted answer its sender. */
@@ -215,7 +216,7 @@ record SearchHistory(
     private List<SearchDebt> debtsOf(int key, SearchLife excluded) {
         List<SearchDebt> debts = List.of(SearchDebt.NONE.plus(key == roles.liar() ? ~signedByLying() : -1));
         for (SearchLife life : lives) {
-            if (life.key() == key && life != excluded) {
+            if (life.key() == key && (excluded == null || !life.isOnVolumeOf(excluded))) {
                 debts = SearchDebt.ofSameKey(debts, life.leastDebts());
             }
         }

@@ -61,6 +61,10 @@ record SearchLife(SearchStates states, int loss, boolean hasEnded, List<Run> run
         return states.key;
     }
 
+    boolean isOnVolumeOf(SearchLife other) {
+        return key() == other.key() && loss == other.loss;
+    }
+
     SearchLife with(List<Run> others) {
         return new SearchLife(
                 states,
