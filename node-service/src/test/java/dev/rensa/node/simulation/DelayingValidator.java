@@ -52,7 +52,7 @@ final class DelayingValidator {
                     anyDelay(random),
                     anyDelay(random),
                     anyDelay(random),
-                    random.nextBoolean() ? Offer.BLOCK : Offer.values()[random.nextInt(Offer.values().length)]);
+                    random.nextBoolean() ? Offer.BLOCK : List.of(Offer.values()).get(random.nextInt(3)));
         }
 
         private static long anyDelay(Random random) {
