@@ -223,14 +223,14 @@ class HouseRulesTest extends PackageRules {
                 .check(ours());
     }
 
-    /** A start and a restore begin the conversion. */
+    /** A start and a restore begin the conversion. The advice of a refused backup asks whether it is due. */
     @Test
     void shouldKeepTheOldFormsOfPaymentsInTheConversion() throws IOException {
         noClasses()
                 .that()
                 .resideOutsideOfPackages("..store.conversion", "db.migration")
                 .and()
-                .haveNameNotMatching(".*\\.(WalletDatabase|JdbcArchive)(\\$.*)?")
+                .haveNameNotMatching(".*\\.(WalletDatabase|JdbcArchive|EarlierDatabase)(\\$.*)?")
                 .should()
                 .dependOnClassesThat(resideInAPackage("..store.conversion"))
                 .check(ours());
