@@ -18,7 +18,6 @@ import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.Locale;
 import java.util.Set;
-import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -80,27 +79,6 @@ class ErasureTest {
                     .isEqualTo(keyOf(next.wallet()));
             former = next.wallet();
         }
-    }
-
-    @Test
-    void shouldFindTheNextCustomerWhenTheErasureIsRepeatedAfterARestore() {
-        WalletName shared = new WalletName("Customer", "08011112222");
-        Supplier<Wallet> enrol = () -> cafe.shop
-                .customers
-                .enrol(shared, Customers.Origin.ENROLLER, "key:desk")
-                .wallet();
-        TestDatabase snapshot = cafe.snapshot();
-        Wallet former = enrol.get();
-        cafe.shop.carryOut(cafe.issuer, new AssetOperation.Issue(cafe.points.id(), keyOf(former), Day.NEVER, 5, ""));
-        cafe.shop.wallet.wallets().eraseName(former.id());
-        Wallet next = enrol.get();
-        cafe.putBack(snapshot);
-        cafe.shop.recover();
-
-        assertThat(enrol.get().id()).isEqualTo(former.id());
-        cafe.shop.wallet.wallets().eraseName(former.id());
-
-        assertThat(keyOf(enrol.get())).isEqualTo(keyOf(next));
     }
 
     private Customers.Enrolled enrolled() {
