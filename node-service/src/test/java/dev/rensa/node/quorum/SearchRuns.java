@@ -189,7 +189,7 @@ final class SearchRuns {
         return found;
     }
 
-    /** The real code says whether it counts an answer. A sender in an earlier epoch can follow, and then answer anew. */
+    /** The real code says whether it counts an answer. A sender in an earlier epoch can follow, and then answer again. */
     private boolean counts(State state, List<Integer> senders, Position position) {
         return position.epoch() < state.view.head().state().epoch()
                 || life.states()

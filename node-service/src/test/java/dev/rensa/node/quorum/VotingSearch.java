@@ -37,7 +37,7 @@ public final class VotingSearch {
     private final SearchScene scene;
     private final Set<Property> properties;
 
-    /** What the real code does is the same whoever lies, so all assignments of the roles share it. */
+    /** The real code does not know which validator lies, so all assignments of the roles share its steps. */
     private final Map<Integer, SearchLedger> ledgers = new HashMap<>();
 
     private final Map<List<Object>, SearchStates> states = new HashMap<>();

@@ -63,7 +63,7 @@ public final class Cancellations {
         if (sale.result().isFinal()) {
             countAsRefund(seller, sale);
         }
-        store.cancel(sale.terms().id(), clock.millis());
+        store.cancel(sale.terms().id(), seller.actor(), clock.millis());
         Sale cancelled = store.find(sale.terms().id()).orElseThrow();
         stopTransfers(cancelled, seller.actor());
         return Optional.of(cancelled);
@@ -96,7 +96,8 @@ public final class Cancellations {
     /** Takes the next step for an abandoned sale. Returns why its refund is refused, if it is. */
     Optional<Transfer.Reason> advance(Sale sale) {
         if (sale.isPending()) {
-            stopTransfers(sale, Transition.WALLET);
+            // The job can reach a cancelled sale before the cancelling request does, or after that request has failed.
+            stopTransfers(sale, sale.cancelledBy().orElse(Transition.WALLET));
             return Optional.empty();
         }
         String id = sale.terms().id();

@@ -26,7 +26,7 @@ import java.util.stream.Stream;
  * @param spending all its parts together
  * @param refunds oldest first
  * @param parts the transfers that spend. There are several if the lots do not fit into one transaction
- * @param cancelled whether the seller ended it while it was waiting
+ * @param cancelledBy the actor who ended it while it was waiting
  */
 public record Sale(
         Terms terms,
@@ -34,7 +34,7 @@ public record Sale(
         SaleStep earning,
         List<SaleRefund> refunds,
         List<Part> parts,
-        boolean cancelled) {
+        Optional<String> cancelledBy) {
 
     public static final Transfer.Reason CANCELLED =
             new Transfer.Reason("cancelled", "the sale was cancelled, and the card keeps its points or gets them back");
@@ -47,7 +47,11 @@ public record Sale(
 
     /** A sale that spends with at most one transfer, and was not cancelled. */
     public Sale(Terms terms, SaleStep spending, SaleStep earning, List<SaleRefund> refunds) {
-        this(terms, spending, earning, refunds, Part.whole(terms, spending), false);
+        this(terms, spending, earning, refunds, Part.whole(terms, spending), Optional.empty());
+    }
+
+    public boolean cancelled() {
+        return cancelledBy.isPresent();
     }
 
     /** What one transfer spends. */
@@ -135,7 +139,7 @@ public record Sale(
         return new SaleStep(
                 isEmpty() ? SaleStep.State.FAILED : SaleStep.State.PENDING,
                 outcome.transfer(),
-                cancelled ? CANCELLED : outcome.reason());
+                cancelled() ? CANCELLED : outcome.reason());
     }
 
     /** The undoing of a cancelled sale as one refund, which exists before it is known whether anything was taken. */
@@ -155,7 +159,7 @@ public record Sale(
 
     /** Whether the wallet returns it by itself, because it was cancelled or only some of its parts were paid. */
     boolean isAbandoned() {
-        return cancelled || (spending.isFailed() && taken() > 0);
+        return cancelled() || (spending.isFailed() && taken() > 0);
     }
 
     /** Whether its own transfers have not ended, whatever its refunds do. */
@@ -247,7 +251,7 @@ public record Sale(
     }
 
     public Sale withRefunds(List<SaleRefund> all) {
-        return new Sale(terms, spending, earning, all, parts, cancelled);
+        return new Sale(terms, spending, earning, all, parts, cancelledBy);
     }
 
     /** Its refunds as a till sees them: each request is one, however many transactions it takes. */

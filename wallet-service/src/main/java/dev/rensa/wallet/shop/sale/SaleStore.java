@@ -54,7 +54,7 @@ public interface SaleStore {
     void postponeEarning(String id, Transfer.Reason reason, long untilMillis);
 
     /** Records that the seller has ended a sale. Points that are not ordered yet are given up. */
-    void cancel(String id, long nowMillis);
+    void cancel(String id, String actor, long nowMillis);
 
     /** Returns divided, cancelled and postponed sales, and hides them from other calls until a time. */
     List<String> claimChecks(long nowMillis, long untilMillis);

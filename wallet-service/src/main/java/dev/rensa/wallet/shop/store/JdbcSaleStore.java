@@ -153,12 +153,14 @@ SELECT shop FROM shops WHERE shop IS NOT NULL""", row -> Sale.id(network, Public
     }
 
     @Override
-    public void cancel(String id, long nowMillis) {
+    public void cancel(String id, String actor, long nowMillis) {
         database.update(
-                "UPDATE sale SET cancelled_at = COALESCE(cancelled_at, ?), earn_code = ?, earn_reason = ?,"
+                "UPDATE sale SET cancelled_at = COALESCE(cancelled_at, ?), cancelled_by = COALESCE(cancelled_by, ?),"
+                        + " earn_code = ?, earn_reason = ?,"
                         + " due_at = NULL, check_at = 0, reconcile_at = COALESCE("
                         + "(SELECT 0 FROM found_earning WHERE sale_id = sale.id LIMIT 1), reconcile_at)" + BY_ID,
                 nowMillis,
+                actor,
                 Sale.CANCELLED.code(),
                 Sale.CANCELLED.detail(),
                 id);

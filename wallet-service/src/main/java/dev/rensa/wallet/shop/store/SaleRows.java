@@ -14,10 +14,12 @@ import dev.rensa.wallet.shop.sale.SaleStep;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferId;
 import dev.rensa.wallet.transfer.TransferState;
+import dev.rensa.wallet.transfer.Transition;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -35,7 +37,7 @@ final class SaleRows {
     static final String SALES =
             "SELECT sale.id, sale.network, sale.shop, till, order_number, sale.wallet_id, holder, sale.asset,"
                     + " day, sale.at, spent, earned, spend_transfer, earn_transfer, earn_code, earn_reason, "
-                    + "cancelled_at, check_at, " + PARTS + ", " + columns("s")
+                    + "cancelled_at, cancelled_by, check_at, " + PARTS + ", " + columns("s")
                     + ", " + columns("e") + " FROM sale LEFT JOIN sent AS s ON s.id = unhex(spend_transfer)"
                     + " LEFT JOIN sent AS e ON e.id = unhex(earn_transfer)";
 
@@ -74,7 +76,10 @@ final class SaleRows {
         boolean isCancelled = row.getObject("cancelled_at") != null;
         boolean isUnordered = terms.earned() > 0 && row.getString("earn_transfer") == null;
         SaleStep earning = isUnordered ? unordered(row, spending, isCancelled) : step(row, "earn_transfer", "e");
-        return new Sale(terms, spending, earning, List.of(), parts, isCancelled);
+        Optional<String> cancelledBy = isCancelled
+                ? Optional.of(Objects.requireNonNullElse(row.getString("cancelled_by"), Transition.WALLET))
+                : Optional.empty();
+        return new Sale(terms, spending, earning, List.of(), parts, cancelledBy);
     }
 
     private static Sale.Part part(String text) {

@@ -150,6 +150,21 @@ class SaleCompletionTest {
     }
 
     @Test
+    void shouldNameTheTillIfTheJobCarriesOutItsCancellation() {
+        Sale sale = cafe.charge("1", 120, 5).sale();
+        cafe.shop.wallet.lookUntil(() -> cafe.chain.mempoolSize() == 1);
+        cafe.shop.store.cancel(sale.terms().id(), cafe.till.actor(), 1);
+
+        cafe.shop.progress.round();
+
+        assertThat(cafe.shop.wallet.store().history(sale.spending().transfer()))
+                .filteredOn(event -> event.cause().startsWith("to be cancelled"))
+                .extracting(event -> event.actor())
+                .containsExactly(cafe.till.actor())
+                .doesNotContain("wallet");
+    }
+
+    @Test
     void shouldReturnCancelledSalesThatABlockHasPaid() {
         Map<Day, Long> before = cafe.lots();
         cafe.charge("1", 120, 5);
