@@ -775,6 +775,18 @@
                 <test.jvm.tmpdir>"-Djava.io.tmpdir=${env.TMPDIR}"</test.jvm.tmpdir>
             </properties>
         </profile>
+        <!-- WSL forwards only IPv4 sockets to Windows. This property reaches the service in dev mode. -->
+        <profile>
+            <id>wsl</id>
+            <activation>
+                <property>
+                    <name>env.WSL_DISTRO_NAME</name>
+                </property>
+            </activation>
+            <properties>
+                <jvm.args>-Djava.net.preferIPv4Stack=true</jvm.args>
+            </properties>
+        </profile>
         <!-- ./rensa native -->
         <profile>
             <id>native</id>

@@ -10,12 +10,23 @@ import java.net.Proxy;
 import java.net.Socket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.util.Collection;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 
 /** Looks at the ports of services on this machine. It never uses a proxy. */
 public final class HealthProbe {
 
-    private static final int TIMEOUT_MILLIS = 5_000;
+    private static final int ANSWER_MILLIS = 5_000;
+
+    /**
+     * The kernel itself accepts a connection, however busy the listener is. A closed port can stay silent instead of
+     * refusing, as in WSL's mirrored networking.
+     */
+    private static final int CONNECT_MILLIS = 300;
 
     private HealthProbe() {}
 
@@ -43,16 +54,31 @@ public final class HealthProbe {
 
     private static HttpURLConnection open(URI url) throws IOException {
         HttpURLConnection call = (HttpURLConnection) url.toURL().openConnection(Proxy.NO_PROXY);
-        call.setConnectTimeout(TIMEOUT_MILLIS);
-        call.setReadTimeout(TIMEOUT_MILLIS);
+        call.setConnectTimeout(CONNECT_MILLIS);
+        call.setReadTimeout(ANSWER_MILLIS);
         call.setInstanceFollowRedirects(false);
         call.setRequestProperty("Accept", "application/json");
         return call;
     }
 
+    /** Tries all ports at once, so that silent ones share one wait. */
+    static Set<Integer> takenAmong(Collection<Integer> ports) {
+        Set<Integer> taken = ConcurrentHashMap.newKeySet();
+        try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            for (int port : ports) {
+                threads.execute(() -> {
+                    if (isTaken(port)) {
+                        taken.add(port);
+                    }
+                });
+            }
+        }
+        return taken;
+    }
+
     static boolean isTaken(int port) {
         try (Socket socket = new Socket(Proxy.NO_PROXY)) {
-            socket.connect(new InetSocketAddress(InetAddress.ofLiteral(NetworkSettings.HOST), port), TIMEOUT_MILLIS);
+            socket.connect(new InetSocketAddress(InetAddress.ofLiteral(NetworkSettings.HOST), port), CONNECT_MILLIS);
             return true;
         } catch (IOException _) {
             return false;

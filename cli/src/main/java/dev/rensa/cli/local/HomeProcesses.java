@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -101,17 +102,17 @@ public final class HomeProcesses {
     }
 
     private void requireFreePorts(List<ProcessName> names, NetworkSettings network, String advice) throws IOException {
-        boolean isAnyTaken = false;
+        Set<Integer> taken = HealthProbe.takenAmong(
+                names.stream().flatMap(name -> network.ports(name).stream()).toList());
         for (ProcessName name : names) {
             requireFreeOutside(name, network);
             for (int port : network.ports(name)) {
-                if (HealthProbe.isTaken(port)) {
-                    isAnyTaken = true;
+                if (taken.contains(port)) {
                     terminal.note("Port " + port + ", which " + name + " needs, is taken by another program.");
                 }
             }
         }
-        if (isAnyTaken) {
+        if (!taken.isEmpty()) {
             throw CommandFailure.refused("port-taken", advice);
         }
     }

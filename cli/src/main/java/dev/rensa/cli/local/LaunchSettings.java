@@ -41,8 +41,8 @@ public final class LaunchSettings {
     private static final String CERTIFICATE_KEY = "quarkus.tls.serve.key-store.pem.0.key";
 
     /** These decide who reaches a process. {@code up} restarts a process that runs with other values. */
-    private static final List<String> OF_LINKS =
-            List.of(PEER_HOST, ADVERTISED_HOST, PEERS, MEMBERS_FILE, SERVE_HOST, CERTIFICATE, CERTIFICATE_KEY);
+    private static final List<String> OF_LINKS = List.of(
+            PEER_HOST, ADVERTISED_HOST, PEERS, MEMBERS_FILE, SERVE_HOST, CERTIFICATE, CERTIFICATE_KEY, Wsl.ONLY_IPV4);
 
     private static final String ONLY_LOOPBACK = "This port is open only on this machine. ./rensa up --serve ADDRESS"
             + " opens the wallet and the explorer to other devices.";
@@ -68,6 +68,9 @@ public final class LaunchSettings {
                 .require("quarkus.management.host", NetworkSettings.HOST, ONLY_LOOPBACK)
                 .require("quarkus.management.port", network.managementPort(name), byOption("--management-port"));
         settings.trust(name, home);
+        if (Wsl.isPresent(home.environment()) && !usesIpv6(name, home, network.links())) {
+            settings.propose(Wsl.ONLY_IPV4, true);
+        }
         String nodes = network.nodes().stream().map(URI::toString).collect(Collectors.joining(","));
         return switch (name.kind()) {
             case NODE -> settings.ofNode(name, home, network);
@@ -77,6 +80,17 @@ public final class LaunchSettings {
                         .propose(WALLET_URL, forBrowsers(ProcessName.WALLET, home, network))
                         .served(name, home, network.links(), "rensa.explorer.allowed-hosts");
         };
+    }
+
+    /** Whether a service listens at an IPv6 address, or a node knows a peer at one. */
+    private static boolean usesIpv6(ProcessName name, NetworkHome home, OutsideLinks links) throws IOException {
+        if (!name.isNode()) {
+            return links.find(LinkEntry.SERVE).orElse("").contains(":");
+        }
+        // Only the IPv6 address of a peer stands in brackets.
+        return links.find(LinkEntry.LISTEN).orElse("").contains(":")
+                || links.find(LinkEntry.PEERS).orElse("").contains("[")
+                || (home.hasMembers() && Files.readString(home.membersFile()).contains("@["));
     }
 
     /** The settings of any program that opens a service's data. {@link RunningProcess} recognises the first two. */

@@ -41,6 +41,35 @@ class LaunchSettingsTest {
 
     @ParameterizedTest
     @CsvSource({
+        "LISTEN, 192.0.2.1, true, true",
+        "LISTEN, 2001:db8::1, false, true",
+        "PEERS, 192.0.2.1:7401, true, true",
+        "PEERS, [2001:db8::1]:7401, false, true",
+        "SERVE, 2001:db8::1, true, false"
+    })
+    void shouldOpenIpv4SocketsUnderWslUnlessAServiceUsesIpv6(
+            LinkEntry link, String address, boolean ofNode, boolean ofWallet) throws IOException {
+        TestHome test = new TestHome(folder, "WSL_DISTRO_NAME=Ubuntu");
+        NetworkSettings network = NetworkSettings.defaults(0).with(OutsideLinks.NONE.with(link, address));
+
+        assertThat(LaunchSettings.ofService(NODE, test.home, network).toMap().get(Wsl.ONLY_IPV4))
+                .isEqualTo(ofNode ? "true" : null);
+        assertThat(LaunchSettings.ofService(ProcessName.WALLET, test.home, network)
+                        .toMap()
+                        .get(Wsl.ONLY_IPV4))
+                .isEqualTo(ofWallet ? "true" : null);
+    }
+
+    @Test
+    void shouldLeaveIpv6ToTheUserUnderWsl() throws IOException {
+        TestHome test =
+                new TestHome(folder, "WSL_DISTRO_NAME=Ubuntu", "JAVA_TOOL_OPTIONS=-Djava.net.preferIPv4Stack=false");
+
+        assertThat(settings(test)).doesNotContainKey(Wsl.ONLY_IPV4);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
         "config/application.properties, quarkus.http.port",
         "config/application.properties, %prod.quarkus.http.port",
         ".env, QUARKUS_HTTP_PORT",
