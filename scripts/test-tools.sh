@@ -7,6 +7,7 @@ test_tools_install() {
     [ -n "${RENSA_CHROMIUM:-}" ] || [ -x /usr/bin/chromium-headless-shell ] || [ -x /usr/bin/chromium ] \
         || missing="$missing chromium-headless-shell"
     command -v jq >/dev/null || missing="$missing jq"
+    command -v zsh >/dev/null || missing="$missing zsh"
     command -v wrk >/dev/null || missing="$missing wrk"
     command -v rclone >/dev/null || missing="$missing rclone"
     command -v shellcheck >/dev/null || missing="$missing shellcheck"

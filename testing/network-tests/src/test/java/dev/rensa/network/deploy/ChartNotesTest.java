@@ -16,14 +16,15 @@ class ChartNotesTest {
         assertThat(notes("wallet.admin.existingSecret=till,wallet.admin.key=a.key"))
                 .contains("get secret till --output go-template='{{ index .data \"a.key\" | base64decode }}'")
                 .contains("curl --header \"X-Rensa-Api-Key: $KEY\" http://127.0.0.1:8090/status")
-                .doesNotContain("curl http://127.0.0.1:8090")
+                .doesNotContain("  http://127.0.0.1:8090")
                 .doesNotContain("has no key");
     }
 
     @Test
     void shouldNotAskForAKeyThatThereIsNot() {
         assertThat(notes("wallet.enabled=true"))
-                .contains("curl http://127.0.0.1:8090/status")
+                .contains("  http://127.0.0.1:8090/status")
+                .doesNotContain(" # ")
                 .contains("The wallet has no key")
                 .doesNotContain("$KEY");
     }

@@ -37,8 +37,7 @@ class DocumentLinksTest {
 
     @Test
     void shouldLinkToFilesAndHeadingsThatExist() throws IOException {
-        List<Path> documents =
-                files().filter(file -> file.toString().endsWith(".md")).toList();
+        List<Path> documents = documents();
 
         assertThat(documents).contains(ROOT.resolve("README.md"), ROOT.resolve("docs/reference/protocol.md"));
         assertThat(documents.stream().map(Markdown::read).flatMap(DocumentLinksTest::brokenLinks))
@@ -98,6 +97,10 @@ class DocumentLinksTest {
                 : document.resolveSibling(parts[0]).normalize();
         return Files.exists(target)
                 && (parts.length == 1 || Markdown.read(target).anchors().contains(parts[1]));
+    }
+
+    static List<Path> documents() throws IOException {
+        return files().filter(file -> file.toString().endsWith(".md")).toList();
     }
 
     private static Stream<Path> files() throws IOException {

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * Runs the commands of the README and of the guides, with curl, jq, OpenSSL and Python. The tests share the
  * network that those commands start. Their order matters, because the guides create an API key, and the README's last
- * sections delete the network.
+ * sections delete the network. The README is pasted into zsh if that is installed.
  */
 @Tag("system")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -85,7 +85,7 @@ class ManualIT {
     void shouldPayOnTheReadmesValidators() throws IOException {
         String readme = Tutorial.read("../README.md").text();
 
-        play(readme.substring(0, readme.indexOf(MINERS)));
+        play(readme.substring(0, readme.indexOf(MINERS)), Zsh.isInstalled());
     }
 
     @Test
@@ -101,7 +101,7 @@ class ManualIT {
                 JAVA.matcher(pages).results().findFirst().orElseThrow().group(1));
         leaveTheEndOfADay();
 
-        play(pages.toString());
+        play(pages.toString(), false);
     }
 
     @Test
@@ -110,7 +110,7 @@ class ManualIT {
     void shouldStartTheReadmesOtherNetworks() throws IOException {
         String readme = Tutorial.read("../README.md").text();
 
-        play(readme.substring(readme.indexOf(MINERS)));
+        play(readme.substring(readme.indexOf(MINERS)), Zsh.isInstalled());
     }
 
     /** The guides' statements expect all payments on one day. */
@@ -122,7 +122,7 @@ class ManualIT {
     }
 
     /** Standard error is not compared, because progress and retries depend on the speed of the machine. */
-    private void play(String text) throws IOException {
+    private void play(String text, boolean inZsh) throws IOException {
         Path errors = Files.createFile(work.resolve("errors.log"));
         String onFreePorts = SERVICE_PORT
                 .matcher(text)
@@ -133,7 +133,7 @@ class ManualIT {
         try {
             new Tutorial(onFreePorts).play(work, home, """
                 exec 2>errors.log
-                export RENSA_WALLET_WEBHOOKS_ALLOWED_HOSTS=127.0.0.1""");
+                export RENSA_WALLET_WEBHOOKS_ALLOWED_HOSTS=127.0.0.1""", inZsh);
         } finally {
             System.out.println(Files.readString(errors));
         }

@@ -62,11 +62,16 @@ public record Tutorial(String text) {
      * @param preparation shell commands that come first
      */
     public void play(Path folder, Path home, String preparation) throws IOException {
+        play(folder, home, preparation, false);
+    }
+
+    /** Runs all blocks as a script of bash, or pastes them into zsh. */
+    void play(Path folder, Path home, String preparation, boolean inZsh) throws IOException {
         for (String name : LINKED) {
             Files.createSymbolicLink(folder.resolve(name), ROOT.resolve(name));
         }
         Path script = Files.writeString(folder.resolve("tutorial.sh"), """
-            cd "$(dirname "$0")" || exit
+            cd "$TUTORIAL" || exit
             trap 'printf "%s"' ERR
             trap 'kill $(jobs -p) 2>/dev/null || true' EXIT
             %s
@@ -76,14 +81,17 @@ public record Tutorial(String text) {
                         blocks().stream()
                                 .map(block -> "printf '" + NEXT + "'\n" + block.commands())
                                 .collect(Collectors.joining())));
-        String output = RensaScript.at(Path.of("/usr/bin/env"))
+        RensaScript env = RensaScript.at(Path.of("/usr/bin/env"))
                 .with("JAVA_HOME", System.getProperty("java.home"))
                 .with("RENSA_HOME", home)
                 .with("TZ", "UTC")
+                .with("TUTORIAL", folder)
                 .without("RENSA_WALLET_URL")
-                .without("RENSA_API_KEY")
-                .run("bash", script.toString())
-                .output();
+                .without("RENSA_API_KEY");
+        String output = inZsh
+                ? env.runAnswering(Files.readString(script), Zsh.INTERACTIVE.toArray(String[]::new))
+                        .output()
+                : env.run("bash", script.toString()).output();
         System.out.println(output);
         for (String name : LINKED) {
             Files.delete(folder.resolve(name));

@@ -17,12 +17,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Runs the blocks {@code sh} of a page in their order. The comment in a block's first line names the computers, which
+ * Runs the blocks {@code sh} of a page in their order. The line "Run on" above a block names the computers, which
  * run it at the same time. Words in capitals stand for what people send each other, and NAME for the computer's name.
  */
 final class Guide {
 
-    private static final Pattern BLOCK = Pattern.compile("(?s)```sh\\n# (.*?)\\n(.*?)```");
+    private static final Pattern BLOCK = Pattern.compile("(?s)\\*Run on: ([^*]*)\\*\\n\\n```sh\\n(.*?)```");
     private static final Pattern PLACEHOLDER = Pattern.compile("\\b[A-Z_]+\\b");
 
     /** These may ask a question, and the test has no terminal. */
