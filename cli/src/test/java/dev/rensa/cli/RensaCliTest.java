@@ -260,6 +260,14 @@ class RensaCliTest {
     }
 
     @Test
+    void shouldNotDenyAKeyThatTheDatabaseMayHaveLost() {
+        wallet.on("GET /transfers?asset=all&idempotencyKey=k", "{'transfers':[],'mayBePaid':true}");
+
+        assertThat(run("history --idempotency-key k").out()).contains("may have been paid");
+        assertThat(run("history --idempotency-key k --json").out()).contains("\"mayBePaid\":true");
+    }
+
+    @Test
     void shouldNotDenyLostPaymentsWhileTheWalletRecovers() {
         wallet.on("GET /transfers?asset=all&state=lost", "{'transfers':[]}");
         assertThat(run("history --lost").out()).contains("No payments");

@@ -134,6 +134,22 @@ class RepetitionTest {
         assertThat(List.of(run(PAY), run(CHARGE + " --shop cafe"))).containsOnly(4);
     }
 
+    @Test
+    void shouldNeverCallASaleUnpaidWhoseEarnedPointsWereLate() {
+        String charge = CHARGE + " --earn 5 --timeout 0";
+        String sale = "{'order':'7','symbol':'POINT','state':'final','atMillis':0,'day':'2027-03-31',"
+                + "'spent':{'quantity':'1'},'earned':{'quantity':'5'},%s}";
+        wallet.on("POST /sales", 202, sale.formatted("'earnState':'pending'"));
+        assertThat(run(charge)).isEqualTo(4);
+
+        answer(WalletAnswer.KEY_REVOKED);
+        assertThat(run(charge)).isEqualTo(4);
+
+        wallet.on("POST /sales", 202, sale.formatted("'earnState':'final','earlierDay':true"));
+        assertThat(run(charge)).as("the repetition on the next day").isZero();
+        assertThat(run(charge)).as("a new purchase with the same number").isEqualTo(1);
+    }
+
     private void answer(WalletAnswer answer) {
         wallet.on(TRANSFERS, answer.status(), answer.body()).on("POST /sales", answer.status(), answer.body());
     }

@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -34,6 +35,7 @@ public final class HistoryCommand {
             Set.of(PaymentState.MINED, PaymentState.FINAL, PaymentState.ORPHANED);
 
     private static final String INCOMPLETE = "incompleteUpToHeight";
+    private static final String MAY_BE_PAID = "mayBePaid";
 
     private HistoryCommand() {}
 
@@ -63,9 +65,11 @@ public final class HistoryCommand {
         // The status comes first, because the recovery may end after the list was read.
         Optional<String> recovery = filters.lost ? recoveryOf(session) : Optional.empty();
         List<KeyedRequest> requests = new ArrayList<>();
+        AtomicBoolean mayBePaid = new AtomicBoolean();
         Function<Where, List<Payment>> read = what -> {
             Page<Payment> first = wallet == null ? session.rensa().payments().sent(what) : wallet.sent(what);
             requests.addAll(KeyedRequest.in(first));
+            mayBePaid.set(first.json().has(MAY_BE_PAID));
             return listing.take(first.all());
         };
         List<Payment> sent = filters.state == PaymentState.ORPHANED
@@ -92,6 +96,12 @@ public final class HistoryCommand {
         Object gap = page == null ? null : page.json().find(INCOMPLETE).orElse(null);
         List<JsonObject> items = lines.stream().map(HistoryLine::json).toList();
         JsonObject others = JsonObject.EMPTY.with(INCOMPLETE, gap);
+        if (mayBePaid.get()) {
+            others = others.with(MAY_BE_PAID, true);
+            listing.sayIfEmpty(
+                    "This idempotency key may have been paid: the ledger has payments that the wallet's database"
+                            + " lacks, as after a restore. Do not pay by hand. Repeat the request with this key.");
+        }
         if (!requests.isEmpty()) {
             others = others.with(
                     "requests", requests.stream().map(KeyedRequest::json).toList());

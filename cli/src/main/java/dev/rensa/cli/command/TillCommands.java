@@ -192,7 +192,7 @@ public final class TillCommands {
     private static void sell(TillOrder request, OrderOptions order, WalletSession session) {
         Terminal terminal = session.terminal();
         ShopSale sale = order.send(request::sendAndWait, " A new attempt needs a new --order.", session);
-        if (sale.isOfEarlierDay()) {
+        if (sale.isOfEarlierDay() && !session.openRequests().isRepetition()) {
             throw new CommandFailure(
                             ExitStatus.REFUSED,
                             "order-of-earlier-day",

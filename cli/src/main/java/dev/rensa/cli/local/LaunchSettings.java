@@ -68,7 +68,7 @@ public final class LaunchSettings {
                 .require("quarkus.management.host", NetworkSettings.HOST, ONLY_LOOPBACK)
                 .require("quarkus.management.port", network.managementPort(name), byOption("--management-port"));
         settings.trust(name, home);
-        if (Wsl.isPresent(home.environment()) && !usesIpv6(name, home, network.links())) {
+        if (Wsl.isPresent(home.environment()) && !Wsl.needsIpv6(name, network.links(), HostAddresses.external())) {
             settings.propose(Wsl.ONLY_IPV4, true);
         }
         String nodes = network.nodes().stream().map(URI::toString).collect(Collectors.joining(","));
@@ -80,17 +80,6 @@ public final class LaunchSettings {
                         .propose(WALLET_URL, forBrowsers(ProcessName.WALLET, home, network))
                         .served(name, home, network.links(), "rensa.explorer.allowed-hosts");
         };
-    }
-
-    /** Whether a service listens at an IPv6 address, or a node knows a peer at one. */
-    private static boolean usesIpv6(ProcessName name, NetworkHome home, OutsideLinks links) throws IOException {
-        if (!name.isNode()) {
-            return links.find(LinkEntry.SERVE).orElse("").contains(":");
-        }
-        // Only the IPv6 address of a peer stands in brackets.
-        return links.find(LinkEntry.LISTEN).orElse("").contains(":")
-                || links.find(LinkEntry.PEERS).orElse("").contains("[")
-                || (home.hasMembers() && Files.readString(home.membersFile()).contains("@["));
     }
 
     /** The settings of any program that opens a service's data. {@link RunningProcess} recognises the first two. */

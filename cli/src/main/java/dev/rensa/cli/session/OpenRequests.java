@@ -36,6 +36,7 @@ public final class OpenRequests {
     private @Nullable String name;
     private @Nullable String key;
     private @Nullable String wallet;
+    private boolean wasOpen;
     private boolean hasEnded;
 
     OpenRequests(WalletSession session) {
@@ -59,7 +60,7 @@ public final class OpenRequests {
 
     /** Runs the call that sends the request. */
     public <T> T send(Supplier<T> call) {
-        boolean wasOpen = file().filter(Files::exists).isPresent();
+        wasOpen = file().filter(Files::exists).isPresent();
         hasEnded = false;
         record(true);
         try {
@@ -82,8 +83,17 @@ public final class OpenRequests {
         }
     }
 
-    /** Turns the refusal of a repetition into an open outcome. */
+    /** Whether the request that was sent last repeats one whose command has ended with status 4. */
+    public boolean isRepetition() {
+        return wasOpen;
+    }
+
+    /** Turns the refusal of a repetition into an open outcome, and remembers each open outcome. */
     public CommandFailure reconsider(CommandFailure failure) {
+        if (failure.status() == ExitStatus.OPEN) {
+            // The call can have succeeded, as for a sale whose earned points are late.
+            record(true);
+        }
         boolean isRefusal =
                 failure.status() == ExitStatus.REFUSED || (failure.status() == ExitStatus.USAGE && !failure.isUsage());
         if (!isRefusal || hasEnded || !isOpen()) {

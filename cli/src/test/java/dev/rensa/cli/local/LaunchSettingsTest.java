@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rensa.cli.local.restore.NetworkRestore;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,23 +42,24 @@ class LaunchSettingsTest {
 
     @ParameterizedTest
     @CsvSource({
-        "LISTEN, 192.0.2.1, true, true",
-        "LISTEN, 2001:db8::1, false, true",
-        "PEERS, 192.0.2.1:7401, true, true",
-        "PEERS, [2001:db8::1]:7401, false, true",
-        "SERVE, 2001:db8::1, true, false"
+        "LISTEN, 192.0.2.1, 192.0.2.1, false, false",
+        "LISTEN, 2001:db8::1, 192.0.2.1, true, false",
+        "NETWORK, ab, 2001:db8::1, true, false",
+        "SERVE, shop.example, 2001:db8::1, false, true",
+        "NAME, cafe, 2001:db8::1, false, false"
     })
-    void shouldOpenIpv4SocketsUnderWslUnlessAServiceUsesIpv6(
-            LinkEntry link, String address, boolean ofNode, boolean ofWallet) throws IOException {
-        TestHome test = new TestHome(folder, "WSL_DISTRO_NAME=Ubuntu");
-        NetworkSettings network = NetworkSettings.defaults(0).with(OutsideLinks.NONE.with(link, address));
+    void shouldKeepIpv6UnderWslOnlyForOtherMachines(
+            LinkEntry link, String value, String own, boolean ofNode, boolean ofWallet) {
+        OutsideLinks links = OutsideLinks.NONE.with(link, value);
+        List<InetAddress> addresses = List.of(InetAddress.ofLiteral(own));
 
-        assertThat(LaunchSettings.ofService(NODE, test.home, network).toMap().get(Wsl.ONLY_IPV4))
-                .isEqualTo(ofNode ? "true" : null);
-        assertThat(LaunchSettings.ofService(ProcessName.WALLET, test.home, network)
-                        .toMap()
-                        .get(Wsl.ONLY_IPV4))
-                .isEqualTo(ofWallet ? "true" : null);
+        assertThat(Wsl.needsIpv6(NODE, links, addresses)).isEqualTo(ofNode);
+        assertThat(Wsl.needsIpv6(ProcessName.WALLET, links, addresses)).isEqualTo(ofWallet);
+    }
+
+    @Test
+    void shouldOpenIpv4SocketsUnderWsl() throws IOException {
+        assertThat(settings(new TestHome(folder, "WSL_DISTRO_NAME=Ubuntu"))).containsEntry(Wsl.ONLY_IPV4, "true");
     }
 
     @Test

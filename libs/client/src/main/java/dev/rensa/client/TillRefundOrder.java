@@ -81,14 +81,17 @@ public final class TillRefundOrder {
     }
 
     private ShopRefund submit(Duration hold) {
-        JsonObject body = JsonObject.EMPTY;
-        if (part != null) {
+        JsonObject body = part == null
+                ? JsonObject.EMPTY
+                : JsonObject.EMPTY.with("quantity", part.value().toPlainString());
+        HttpCall call =
+                till.call("POST", "sales", order, "refunds").idempotencyKey(key).body(body);
+        // A refusal of the look-up would say nothing about an earlier attempt, which has passed it.
+        if (part != null && !till.calls.http.isUnanswered(call)) {
             requireAssetOfSale(part);
-            body = body.with("quantity", part.value().toPlainString());
         }
-        HttpCall call = till.call("POST", "sales", order, "refunds").idempotencyKey(key);
         return till.calls.http.send(
-                call.body(body).waitFor(hold),
+                call.waitFor(hold),
                 (json, repeated) -> new ShopRefund(
                         json.with("refund", json.object("refund")).with("repeated", repeated)));
     }

@@ -34,6 +34,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.Semaphore;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -167,6 +168,26 @@ class SendingTest {
         assertThatThrownBy(atCafe::send).isInstanceOf(UnknownOutcomeException.class);
         assertThatThrownBy(atBakery::send).isInstanceOf(RefusalException.class);
         assertThatThrownBy(atCafe::send).isInstanceOf(UnknownOutcomeException.class);
+    }
+
+    @Test
+    void shouldStayInDoubtAboutARefundThatIsOrderedAgain() {
+        TillDesk till = impatient.till();
+        Quantity point = new Quantity(BigDecimal.ONE, "POINT");
+        wallet.answers(
+                LOST,
+                problem(401, "unauthenticated"),
+                answer(200, "{'order':'7','symbol':'POINT'}"),
+                LOST,
+                problem(401, "unauthenticated"));
+
+        for (Supplier<TillRefundOrder> refund : List.<Supplier<TillRefundOrder>>of(
+                () -> till.refund("7"), () -> till.refund("7").part(point, "r1"))) {
+            assertThatThrownBy(refund.get()::send).isInstanceOf(UnknownOutcomeException.class);
+            assertThatThrownBy(refund.get()::send)
+                    .isInstanceOf(UnknownOutcomeException.class)
+                    .hasMessageContaining("was refused");
+        }
     }
 
     @Test

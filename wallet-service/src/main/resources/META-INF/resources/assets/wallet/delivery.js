@@ -93,9 +93,18 @@ export function repetitionOf(answer) {
   return answer.repeated ? say("repeated", timeText(answer.createdAtMillis)) : undefined;
 }
 
-/** Leads to an accepted transfer, or to its wallet if it waits for approval. */
+/**
+ * Leads to an accepted transfer, or to its wallet if there is none. A request that needs approval is answered with that
+ * approval, also when it is repeated after the decision.
+ */
 export function follow(answer) {
-  const waits = answer.state === "awaiting-approval";
-  announce(repetitionOf(answer) ?? say(waits ? "nowWaits" : "accepted"));
-  location.hash = waits ? `#/wallets/${encodeURIComponent(answer.walletId)}` : `#/transfers/${encodeURIComponent(answer.id)}`;
+  const isApproval = Boolean(answer.requestedBy);
+  const transferId = isApproval ? answer.transferId : answer.id;
+  if (transferId) {
+    announce(repetitionOf(isApproval ? { ...answer, repeated: true } : answer) ?? say("accepted"));
+    location.hash = `#/transfers/${encodeURIComponent(transferId)}`;
+  } else {
+    announce(say(answer.state === "refused" ? "notApproved" : "nowWaits"));
+    location.hash = `#/wallets/${encodeURIComponent(answer.walletId)}`;
+  }
 }

@@ -19,6 +19,7 @@ import dev.rensa.wallet.fixture.GuardedSettings;
 import dev.rensa.wallet.fixture.Rounds;
 import dev.rensa.wallet.node.Nodes;
 import dev.rensa.wallet.shop.customer.Customers;
+import dev.rensa.wallet.store.WalletDatabase;
 import dev.rensa.wallet.transfer.RequestLoad;
 import dev.rensa.wallet.transfer.recovery.RecoveryPhase;
 import dev.rensa.wallet.transfer.recovery.RecoveryWait;
@@ -63,6 +64,9 @@ class TillApiTest {
 
     @Inject
     RecoveryPhase phase;
+
+    @Inject
+    WalletDatabase database;
 
     @Inject
     RequestLoad load;
@@ -213,6 +217,23 @@ class TillApiTest {
         assertThat(status).isIn(hasEnded ? List.of(200, 503) : List.of(503));
     }
 
+    private void doubtsAKeyWithoutTransfersWhileAPaymentIsForgotten() {
+        String id = "ab".repeat(32);
+        assertThat(as(ADMIN).get("/transfers?idempotencyKey=lost").asString()).isEqualTo("{\"transfers\":[]}");
+
+        database.update(
+                "INSERT INTO unknown_transaction (id, network, sender, recipient, raw, due_at) VALUES (?, ?, ?, ?, '', NULL)",
+                id,
+                nodes.requireNetwork().hash().toHex(),
+                id,
+                id);
+        try {
+            as(ADMIN).get("/transfers?idempotencyKey=lost").then().body("mayBePaid", equalTo(true));
+        } finally {
+            database.update("DELETE FROM unknown_transaction WHERE id = ?", id);
+        }
+    }
+
     private void sellsAndUndoes() {
         String sale = sale("'quantity':'120','earnQuantity':'5'");
         awaited(till, "/sales", sale)
@@ -228,6 +249,7 @@ class TillApiTest {
                 .then()
                 .body("requests.kind", contains("sale"), "requests.open", contains(false));
         answersAKeyWithoutTransfersOnlyAfterTheRecovery("4712");
+        doubtsAKeyWithoutTransfersWhileAPaymentIsForgotten();
         as(ADMIN)
                 .get("/transfers?memo=4712&asset=" + points)
                 .then()

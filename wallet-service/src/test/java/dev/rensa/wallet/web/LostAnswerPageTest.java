@@ -107,6 +107,24 @@ class LostAnswerPageTest extends PageTestBase {
     }
 
     @Test
+    void shouldReportAnApprovalThatWasDecidedBeforeTheRetry() {
+        begin();
+        String approval =
+                "{\"id\":\"a1\",\"walletId\":\"" + payer + "\",\"requestedBy\":\"key:clerk\",\"createdAtMillis\":1,%s}";
+
+        retryAndGet(approval.formatted("\"state\":\"refused\""));
+        assertThat(page.locator("#said")).containsText("refused or withdrawn");
+
+        retryAndGet(null);
+        assertThat(page.locator("h1 .chip")).isVisible();
+        String paid = when().get("/wallets/" + payer + "/transfers").path("transfers[0].id");
+        retryAndGet(approval.formatted("\"state\":\"approved\",\"transferId\":\"" + paid + "\""));
+        assertThat(page.locator("#said")).containsText("This request was already accepted on ");
+        assertThat(page).hasURL(Pattern.compile(paid + "$"));
+        expectConsoleError("Failed to load resource");
+    }
+
+    @Test
     void shouldAskTheFaucetOnceAcrossAReload() {
         begin();
         String empty = WalletSteps.wallet("Empty");
@@ -181,6 +199,23 @@ class LostAnswerPageTest extends PageTestBase {
         line = Route::resume;
         fillPayment("1");
         confirm();
+    }
+
+    /** Loses a request, and answers its retry with this body. Without one, the wallet answers. */
+    private void retryAndGet(String body) {
+        page.navigate("/#/wallets/" + payer + "/send");
+        page.reload();
+        line = Route::abort;
+        fillPayment("1");
+        confirm();
+        assertThat(retry()).isVisible();
+        line = body == null
+                ? Route::resume
+                : route -> route.fulfill(new Route.FulfillOptions()
+                        .setStatus(202)
+                        .setContentType("application/json")
+                        .setBody(body));
+        retry().click();
     }
 
     private void fillPayment(String amount) {

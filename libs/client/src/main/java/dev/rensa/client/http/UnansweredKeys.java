@@ -1,5 +1,6 @@
 package dev.rensa.client.http;
 
+import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.regex.Matcher;
@@ -18,6 +19,9 @@ final class UnansweredKeys {
 
     /** An order number belongs to one shop, which only the query names. */
     private static final Pattern SHOP = Pattern.compile("[?&]shop=[^&]*");
+
+    /** The refund of a whole sale gets a new key each time, and is carried out once all the same. */
+    private static final Pattern WHOLE_REFUND = Pattern.compile("POST /sales/[^/]+/refunds \\{}");
 
     private final Set<String> requests = new LinkedHashSet<>();
 
@@ -39,6 +43,10 @@ final class UnansweredKeys {
 
     private static String nameOf(HttpCall call) {
         Matcher shop = SHOP.matcher(call.target);
-        return call + (shop.find() ? shop.group() : "") + " " + call.key();
+        boolean isWholeRefund = call.body.length == 2
+                && WHOLE_REFUND
+                        .matcher(call + " " + new String(call.body, StandardCharsets.UTF_8))
+                        .matches();
+        return call + (shop.find() ? shop.group() : "") + " " + (isWholeRefund ? "" : call.key());
     }
 }

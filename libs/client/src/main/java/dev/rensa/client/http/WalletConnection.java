@@ -165,6 +165,11 @@ public final class WalletConnection implements AutoCloseable {
         http.close();
     }
 
+    /** Whether this client has sent the call before, and does not know its outcome. */
+    public boolean isUnanswered(HttpCall call) {
+        return unanswered.contains(call);
+    }
+
     private interface Attempt<T> {
         T run() throws FailedAttempt;
     }

@@ -17,6 +17,7 @@ import dev.rensa.wallet.received.ReceivedStore;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferEvent;
 import dev.rensa.wallet.transfer.TransferId;
+import dev.rensa.wallet.transfer.dbrestore.ForgottenStore;
 import dev.rensa.wallet.transfer.recovery.RecoveryPhase;
 import jakarta.inject.Singleton;
 import java.util.ArrayList;
@@ -39,6 +40,7 @@ public final class PaymentPages {
     private final BlockTimes times;
     private final KeyLookup keys;
     private final ReceivedStore searches;
+    private final ForgottenStore forgotten;
 
     PaymentPages(
             PaymentLists lists,
@@ -49,7 +51,9 @@ public final class PaymentPages {
             BlockTimes times,
             KeyLookup keys,
             ReceivedStore searches,
+            ForgottenStore forgotten,
             RecoveryPhase phase) {
+        this.forgotten = forgotten;
         this.phase = phase;
         this.searches = searches;
         this.times = times;
@@ -78,6 +82,8 @@ public final class PaymentPages {
                 ? new Found(read.get(), List.of())
                 : withKey(filter, idempotencyKey, before == null, read);
         List<Transfer> page = found.transfers();
+        // The ledger does not show the key of a payment that the database has lost.
+        boolean mayBePaid = idempotencyKey != null && page.isEmpty() && forgotten.exist(filter.network());
         Map<TransferId, Long> blockTimes = times.of(page);
         return new PaymentViews.TransferPage(
                 page.stream()
@@ -89,7 +95,8 @@ public final class PaymentPages {
                         .map(each -> presenter.transfer(each, null, blockTimes.get(each.id())))
                         .toList(),
                 page.size() < query.limit() ? null : page.getLast().id().value(),
-                found.requests().isEmpty() ? null : found.requests());
+                found.requests().isEmpty() ? null : found.requests(),
+                mayBePaid ? true : null);
     }
 
     private record Found(List<Transfer> transfers, List<PaymentViews.KeyedRequestView> requests) {}

@@ -89,7 +89,8 @@ public final class PaymentViews {
     public record TransferPage(
             List<TransferView> transfers,
             @Nullable String next,
-            @Nullable List<KeyedRequestView> requests) {}
+            @Nullable List<KeyedRequestView> requests,
+            @Nullable Boolean mayBePaid) {}
 
     /** A request that has the wanted idempotency key, and that the list of transfers does not show. */
     @JsonInclude(JsonInclude.Include.NON_NULL)
