@@ -43,12 +43,13 @@
         <quarkus.version>3.33.2</quarkus.version>
         <!-- Security patches of the versions that Quarkus names. Remove each one when Quarkus has caught up. -->
         <brotli4j.version>1.24.0</brotli4j.version>
+        <hibernate-validator.version>9.1.6.Final</hibernate-validator.version>
         <jackson.version>2.21.9</jackson.version>
         <micrometer.version>1.16.9</micrometer.version>
         <netty.version>4.1.141.Final</netty.version>
         <parsson.version>1.1.9</parsson.version>
         <pgjdbc.version>42.7.15</pgjdbc.version>
-        <vertx.version>4.5.36</vertx.version>
+        <vertx.version>4.5.38</vertx.version>
         <quarkus-jdbc-sqlite.version>3.0.11</quarkus-jdbc-sqlite.version>
 
         <archunit.version>1.5.0</archunit.version>
@@ -335,6 +336,11 @@
                 <groupId>org.eclipse.parsson</groupId>
                 <artifactId>parsson</artifactId>
                 <version>${parsson.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>org.hibernate.validator</groupId>
+                <artifactId>hibernate-validator</artifactId>
+                <version>${hibernate-validator.version}</version>
             </dependency>
             <!-- Brotli4j has no bill of materials. Maven chooses the native library of the machine that builds. -->
             <dependency>
