@@ -72,12 +72,15 @@ job_manifest() {
 }
 
 job_finish() {
-    local conditions
+    local conditions pods last
     say "Waiting for the Job $job …"
     with_progress "the Job has not ended yet" job_await \
         || fail "The state of the Job $job could not be read. If the Job still exists, repeat the command to wait for it."
     # The log of a restore has a value that the next step needs, so a Job stays until its log was shown.
-    "${kubectl[@]}" logs "job/$job" || fail "The Job $job has ended ($conditions), but its log could not be read. $(job_deletion)"
+    # Each attempt has a pod. kubectl logs job/… would show the oldest one, which may have failed.
+    pods=$("${kubectl[@]}" get pods --selector "job-name=$job" --sort-by .metadata.creationTimestamp --output name) || pods=''
+    last=${pods##*$'\n'}
+    "${kubectl[@]}" logs "${last:-job/$job}" || fail "The Job $job has ended ($conditions), but its log could not be read. $(job_deletion)"
     [[ " $conditions " == *' Complete '* ]] || fail "The Job $job has failed. $(job_deletion)"
     "${kubectl[@]}" delete job "$job" --ignore-not-found >/dev/null || fail "The Job $job has succeeded, but still exists. $(job_deletion)"
     say "The Job $job has succeeded."

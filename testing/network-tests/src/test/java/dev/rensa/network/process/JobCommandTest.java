@@ -14,11 +14,12 @@ class JobCommandTest {
     private static final String KUBECTL = """
         kubectl() {
             case $* in
+                *"pods --selector job-name=rensa-"*"--sort-by .metadata.creationTimestamp"*) printf 'pod/first\\npod/last\\n' ;;
                 *creationTimestamp*) echo "${since:-}" ;;
                 *configmap* | *cronjob*) echo "${stored-$*}" ;;
                 *--filename*) echo "CREATED $(cat)" ;;
                 *conditions*) echo "${end:-SuccessCriteriaMet Complete}" ;;
-                *logs*) ${logs:-true} ;;
+                *logs*) ${logs:-echo} "LOG $*" ;;
                 *delete*) echo "DELETED $*" >&2 ;;
             esac
         }
@@ -31,6 +32,7 @@ class JobCommandTest {
     @CsvSource(delimiter = '|', textBlock = """
         job_command wallet-restore              | 0 | rensa-wallet-backup --output jsonpath={.data.restore} | failed
         job_command backup --name=shop          | 0 | --from=cronjob/shop-backup     | failed
+        job_command backup                      | 0 | LOG logs pod/last              | pod/first
         job_command restore-agreed -n bank      | 0 | DELETED -n bank delete job     | rensa-restore-agreed
         since=today job_command import-4        | 0 | rensa-import-4 has succeeded   | CREATED
         since=today job_command backup          | 0 | CREATED                        | failed
