@@ -6,6 +6,9 @@ metadata:
   name: rensa-database
 spec:
   instances: 3
+  # A stopping primary waits this many seconds for open connections, and refuses new ones. The services keep theirs open,
+  # so the default would delay the failover by 180 s.
+  smartShutdownTimeout: 10
   postgresql:
     synchronous:
       # Each commit waits for either standby, so one of them can reboot.
