@@ -136,7 +136,8 @@ public final class Dispatcher {
         Target target = targetOf(webhook)
                 .orElseThrow(() -> new VaultException("webhook " + webhook.id() + " has no secret any more"));
         try {
-            return sender.send(webhook, secret(webhook, target), "test-" + clock.millis(), body);
+            return sender.send(webhook, secret(webhook, target), "test-" + clock.millis(), body)
+                    .text();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return "interrupted";
@@ -204,7 +205,7 @@ public final class Dispatcher {
             } catch (DatabaseException | VaultException e) {
                 noteFailure(webhook, e);
                 LOG.warn("could not process webhook " + webhook.id() + "; retrying later", e);
-                target.ifPresent(it -> backoff(webhook, it, MAX_FAILURES));
+                target.ifPresent(it -> backoff(webhook, it, MAX_FAILURES, 0));
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             } finally {
@@ -233,19 +234,23 @@ public final class Dispatcher {
         List<Delivery> others = new ArrayList<>();
         Optional<Webhook.Attempt> last = Optional.empty();
         int failures = failuresOf(webhook);
+        long askedPauseMillis = 0;
         boolean isCurrent = true;
         for (Delivery delivery : claimed) {
             long now = clock.millis();
             // A correction or a removal holds from its answer on, so each request asks first.
             isCurrent = isCurrent && store.hasTarget(webhook.id(), target.url(), target.sealedSecret());
-            if (!isCurrent || (last.isPresent() && (now - began > BATCH_MILLIS || failures >= MAX_FAILURES))) {
+            if (!isCurrent
+                    || askedPauseMillis > 0
+                    || (last.isPresent() && (now - began > BATCH_MILLIS || failures >= MAX_FAILURES))) {
                 others.add(postponed(delivery, now));
                 continue;
             }
-            String result = send(webhook, secret, delivery);
-            boolean isDelivered = result.equals(Webhook.Attempt.TAKEN);
+            Sender.Result result = send(webhook, secret, delivery);
+            askedPauseMillis = result.pauseMillis();
+            boolean isDelivered = result.text().equals(Webhook.Attempt.TAKEN);
             failures = isDelivered ? 0 : failures + 1;
-            last = Optional.of(new Webhook.Attempt(delivery.sequence(), clock.millis(), result));
+            last = Optional.of(new Webhook.Attempt(delivery.sequence(), clock.millis(), result.text()));
             if (isDelivered) {
                 deliveredCount.increment();
                 delivered.add(delivery);
@@ -256,22 +261,22 @@ public final class Dispatcher {
         }
         store.settle(webhook.id(), leased, delivered, others, last);
         ownFailures.remove(webhook.id());
-        backoff(webhook, target, failures);
+        backoff(webhook, target, failures, askedPauseMillis);
         return failures == 0 && (delivered.size() == BATCH || !others.isEmpty());
     }
 
-    private String send(Webhook webhook, WebhookSecret secret, Delivery delivery) throws InterruptedException {
+    private Sender.Result send(Webhook webhook, WebhookSecret secret, Delivery delivery) throws InterruptedException {
         // Release 0.7 may have moved the event to another wallet since the delivery was planned.
         TransferFeed.Filter anyWallet = new TransferFeed.Filter(null, null, webhook.types());
         Optional<Notice> notice = feed.after(delivery.sequence() - 1, anyWallet, 1).notices().stream()
                 .filter(each -> each.sequence() == delivery.sequence())
                 .findFirst();
         return notice.isEmpty()
-                ? "the event no longer exists"
+                ? new Sender.Result("the event no longer exists")
                 : sender.send(webhook, secret, notice.get().name(), bodies.apply(notice.get()));
     }
 
-    private Delivery afterFailure(Delivery delivery, String result) {
+    private Delivery afterFailure(Delivery delivery, Sender.Result result) {
         long now = clock.millis();
         int attempts = delivery.attempts() + 1;
         OptionalLong next = retries.next(attempts, now);
@@ -279,16 +284,16 @@ public final class Dispatcher {
             dead.increment();
             LOG.warnf(
                     "giving up on webhook %s, event %s, after %s attempts (%s)",
-                    delivery.webhook(), delivery.sequence(), attempts, result);
+                    delivery.webhook(), delivery.sequence(), attempts, result.text());
         }
         return new Delivery(
                 delivery.webhook(),
                 delivery.sequence(),
                 next.isEmpty() ? Delivery.DEAD : Delivery.WAITING,
                 attempts,
-                next.orElse(now),
+                next.isEmpty() ? now : Math.max(next.getAsLong(), now + result.pauseMillis()),
                 now,
-                result);
+                result.text());
     }
 
     private static Delivery postponed(Delivery delivery, long now) {
@@ -307,12 +312,14 @@ public final class Dispatcher {
         return backoff == null ? 0 : backoff.failures();
     }
 
-    private void backoff(Webhook webhook, Target target, int failures) {
+    private void backoff(Webhook webhook, Target target, int failures, long askedPauseMillis) {
         if (failures == 0) {
             backoffs.remove(webhook.id());
         } else {
             long backoff = failures < MAX_FAILURES ? 0 : Retries.backoff(failures - MAX_FAILURES);
-            backoffs.put(webhook.id(), new Backoff(target, failures, progress.nowMillis() + backoff));
+            backoffs.put(
+                    webhook.id(),
+                    new Backoff(target, failures, progress.nowMillis() + Math.max(backoff, askedPauseMillis)));
         }
     }
 

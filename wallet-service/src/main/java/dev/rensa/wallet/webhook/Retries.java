@@ -14,8 +14,8 @@ public record Retries(List<Duration> waits) {
     /** Maximum number of attempts that may be configured. */
     public static final int MAX_WAITS = 30;
 
-    /** Maximum pause for a receiver whose requests all fail. */
-    private static final long MAX_BACKOFF_MILLIS = 300_000;
+    /** Maximum pause for a receiver whose requests all fail, or who asks for a pause. */
+    static final long MAX_BACKOFF_MILLIS = 300_000;
 
     private static final long FIRST_BACKOFF_MILLIS = 1000;
     private static final int MAX_DOUBLINGS = 20;

@@ -10,7 +10,10 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpTimeoutException;
 import java.time.Clock;
+import java.time.DateTimeException;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.format.DateTimeFormatter;
 import java.util.Optional;
 import javax.net.ssl.SSLException;
 
@@ -47,27 +50,58 @@ public final class Sender implements AutoCloseable {
         return timeout;
     }
 
-    /** Sends a message; returns {@link Webhook.Attempt#TAKEN}, or why it was not taken. */
-    String send(Webhook webhook, WebhookSecret secret, String id, byte[] body) throws InterruptedException {
+    /**
+     * The end of one request.
+     *
+     * @param text {@link Webhook.Attempt#TAKEN}, or why the message was not taken
+     * @param pauseMillis what the receiver has asked for with {@code Retry-After}, or 0
+     */
+    record Result(String text, long pauseMillis) {
+
+        Result(String text) {
+            this(text, 0);
+        }
+    }
+
+    Result send(Webhook webhook, WebhookSecret secret, String id, byte[] body) throws InterruptedException {
         if (!hosts.allows(webhook.url())) {
-            return "its host is not among rensa.wallet.webhooks.allowed-hosts";
+            return new Result("its host is not among rensa.wallet.webhooks.allowed-hosts");
         }
         try {
             HttpResponse<InputStream> answer =
                     client.send(request(webhook, secret, id, body), HttpResponse.BodyHandlers.ofInputStream());
             answer.body().close();
             int status = answer.statusCode();
-            return status >= 200 && status < 300 ? Webhook.Attempt.TAKEN : describe(answer);
+            return status >= 200 && status < 300
+                    ? new Result(Webhook.Attempt.TAKEN)
+                    : new Result(describe(answer), pauseMillis(answer));
         } catch (HttpTimeoutException e) {
-            return "no answer within " + timeout.toSeconds() + " s";
+            return new Result("no answer within " + timeout.toSeconds() + " s");
         } catch (ConnectException e) {
-            return "no connection";
+            return new Result("no connection");
         } catch (SSLException e) {
-            return "TLS handshake failed, or the certificate is not trusted";
+            return new Result("TLS handshake failed, or the certificate is not trusted");
         } catch (IOException e) {
-            return "the connection broke";
+            return new Result("the connection broke");
         } catch (IllegalArgumentException e) {
-            return "its URL is invalid";
+            return new Result("its URL is invalid");
+        }
+    }
+
+    /** The header has seconds or a date. An invalid one counts as absent. */
+    private long pauseMillis(HttpResponse<?> answer) {
+        String value = answer.headers().firstValue("Retry-After").orElse("0").strip();
+        try {
+            // A double takes any number of digits.
+            double millis = value.matches("[0-9]+")
+                    ? Double.parseDouble(value) * 1000
+                    : (double) (DateTimeFormatter.RFC_1123_DATE_TIME
+                                    .parse(value, Instant::from)
+                                    .toEpochMilli()
+                            - clock.millis());
+            return Math.clamp((long) millis, 0, Retries.MAX_BACKOFF_MILLIS);
+        } catch (DateTimeException _) {
+            return 0;
         }
     }
 

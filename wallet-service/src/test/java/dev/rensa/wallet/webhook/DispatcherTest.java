@@ -34,6 +34,8 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.EnumSet;
@@ -172,6 +174,50 @@ class DispatcherTest {
         assertThat(receiver.messages()).hasSize(4);
         dispatcher.round();
         assertThat(progress.stalled()).isEmpty();
+    }
+
+    @Test
+    void shouldSendNothingDuringThePauseThatAReceiverAsksFor() {
+        Webhook webhook = create(EnumSet.of(NoticeType.TRANSFER_FINAL)).webhook();
+        receiver.answer(message -> 429);
+        receiver.setRetryAfter("90");
+        Dispatcher dispatcher = dispatcher(store);
+        pay(2);
+
+        tellUntil(dispatcher, () -> webhooks.find(webhook.id()).orElseThrow().last() != null);
+
+        assertThat(webhooks.deliveries(webhook, Delivery.WAITING, 0, 10))
+                .extracting(Delivery::attempts)
+                .containsExactly(1, 0);
+        assertThat(webhooks.deliveries(webhook, Delivery.WAITING, 0, 1)
+                        .getFirst()
+                        .nextAtMillis())
+                .isEqualTo(clock.millis() + 90_000);
+        receiver.answer(message -> 200);
+        clock.pass(Duration.ofSeconds(89));
+        rounds(dispatcher);
+        assertThat(receiver.messages()).hasSize(1);
+        // The pause begins after the result was stored, so the clock may have been set before it.
+        clock.pass(Duration.ofSeconds(90));
+        tellUntil(dispatcher, () -> webhooks.waiting(webhook) == 0);
+        assertThat(receiver.messages()).hasSize(3);
+    }
+
+    @Test
+    void shouldReadRetryAfterAsSecondsOrDateAndLimitIt() throws InterruptedException {
+        Webhooks.Created created = create(EnumSet.of(NoticeType.TRANSFER_FINAL));
+        receiver.answer(message -> 503);
+        String inAMinute = DateTimeFormatter.RFC_1123_DATE_TIME.format(
+                clock.instant().plusSeconds(60).atOffset(ZoneOffset.UTC));
+        List<Long> seconds = new ArrayList<>();
+
+        for (String value : List.of("7", inAMinute, "9".repeat(30), "Sun, 06 Nov 1994 08:49:37 GMT", "-5", "soon")) {
+            receiver.setRetryAfter(value);
+            Sender.Result result = sender.send(created.webhook(), created.secret(), "id", new byte[0]);
+            seconds.add(Math.ceilDiv(result.pauseMillis(), 1000));
+        }
+
+        assertThat(seconds).containsExactly(7L, 60L, 300L, 0L, 0L, 0L);
     }
 
     @Test
