@@ -9,6 +9,7 @@ test_tools_install() {
     command -v jq >/dev/null || missing="$missing jq"
     command -v wrk >/dev/null || missing="$missing wrk"
     command -v rclone >/dev/null || missing="$missing rclone"
+    command -v promtool >/dev/null || missing="$missing prometheus"
     command -v shellcheck >/dev/null || missing="$missing shellcheck"
     command -v npm >/dev/null || missing="$missing nodejs npm"
     python3 -m pip --version >/dev/null 2>&1 || missing="$missing python3-pip"

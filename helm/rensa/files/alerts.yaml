@@ -1,5 +1,5 @@
 # Alerts of a Rensa network for Prometheus. The ServiceMonitor adds the label `rensa`, which distinguishes networks in one
-# namespace. Without it all metrics count as one network. Each alert has a runbook in docs/operate/alerts.md.
+# namespace. Without the chart, examples/prometheus adds the labels. Each alert has a runbook in docs/operate/alerts.md.
 groups:
   - name: rensa-network
     rules:
@@ -153,7 +153,7 @@ groups:
           description: Other nodes run, but it is connected to none of them. The blocks that it mines will be orphaned.
           runbook: docs/operate/alerts.md#rensanopeers
       - alert: RensaPodDown
-        expr: up{rensa!=""} == 0
+        expr: (up{rensa!=""} or up{job="rensa"}) == 0
         for: 5m
         labels:
           severity: warning
@@ -259,9 +259,11 @@ groups:
           description: These are faults of the wallet, not of its clients. Its log has the cause.
           runbook: docs/operate/alerts.md#rensawalletfailures
       - alert: RensaPaymentsStalled
-        # The range keeps the alert pending while a task alternates between two causes.
+        # The range keeps the alert pending while a task alternates between two causes. Only a wallet has
+        # rensa_wallet_problem, so this alert needs no label of the scrape configuration.
         expr: >-
-          max by (namespace, rensa, pod, waits_for) (max_over_time(rensa_task_stalled{container="wallet", task=~"database|writer|lease|takeovers|requests|chain|payments|comparisons", waits_for!="restore"}[1m])) > 0
+          max by (namespace, rensa, pod, waits_for) (max_over_time(rensa_task_stalled{task=~"database|writer|lease|takeovers|requests|chain|payments|comparisons", waits_for!="restore"}[1m])
+          and on (job, instance) max_over_time(rensa_wallet_problem[1m])) > 0
         for: 90s
         labels:
           severity: critical
@@ -283,7 +285,8 @@ groups:
       - alert: RensaTaskStalled
         expr: >-
           max by (namespace, rensa, pod, task, waits_for) (max_over_time(rensa_task_stalled[1m])) > 0
-          unless on (namespace, rensa, pod, task) rensa_task_stalled{container="wallet", task=~"database|writer|lease|takeovers|requests|chain|payments|comparisons|webhooks", waits_for!="restore"}
+          unless on (namespace, rensa, pod, task) (rensa_task_stalled{task=~"database|writer|lease|takeovers|requests|chain|payments|comparisons|webhooks", waits_for!="restore"}
+          and on (job, instance) rensa_wallet_problem)
         for: 5m
         labels:
           severity: warning
@@ -361,7 +364,7 @@ groups:
   - name: rensa-storage
     rules:
       - alert: RensaDiskFilling
-        # The chart replaces this pattern with the names of its PVCs. Do the same if you use this file without it.
+        # The chart replaces this pattern with the names of its PVCs. Do the same in a cluster without the chart.
         expr: >-
           kubelet_volume_stats_available_bytes{persistentvolumeclaim=~"data-.*-node-[0-9]+|.*-wallet|.*-explorer"}
           / kubelet_volume_stats_capacity_bytes < 0.15

@@ -29,9 +29,9 @@ class ArchiveTest {
                 cp -R "$root/rensa" "$root/scripts" .
                 mkdir -p docs examples/{cafe,rest-assured}/src helm/rensa cli/target/rensa-cli/lib network
                 touch LICENSE README{,.ja}.md CHANGELOG.md SECURITY.md examples/{cafe,rest-assured}/pom.xml network/secrets.yaml
-                mkdir -p k8s/{base,overlays/{kind,minikube}} examples/{postgresql,python,typescript}
+                mkdir -p k8s/{base,overlays/{kind,minikube}} examples/{postgresql,prometheus,python,typescript}
                 touch compose.yaml k8s/{local-values,maintenance}.yaml examples/README.md
-                touch examples/postgresql/{patroni.yml,cloudnative-pg.yaml}
+                touch examples/postgresql/{patroni.yml,cloudnative-pg.yaml} examples/prometheus/{prometheus.yml,machine-alerts.yml}
                 touch examples/python/{orders.py,pay.py,python-client.yaml,verify_receipt.py}
                 touch examples/typescript/{package.json,package-lock.json,pay.ts,tsconfig.json}
                 touch cli/target/rensa-cli/{rensa,classes.jsa,lib/rensa-cli.jar}
