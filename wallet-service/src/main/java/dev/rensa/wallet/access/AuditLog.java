@@ -36,6 +36,11 @@ public final class AuditLog {
         store.afterCommit(() -> LOG.infof("%s by %s%s", action, actor, detail.isEmpty() ? "" : ": " + detail));
     }
 
+    /** Like {@link #add}, but waits for no standby of the database. While the standbys are down, a backup matters most. */
+    public void addForBackup(String actor, String action, String detail) {
+        store.withoutStandby(() -> add(actor, action, detail));
+    }
+
     /**
      * Applies a change and adds its audit entry atomically, so that every change has a recorded actor.
      *

@@ -22,4 +22,7 @@ public interface AuditStore {
      * @param limit 1 to 1,000
      */
     List<AuditEntry> list(@Nullable String before, int limit);
+
+    /** Runs the work in one transaction, whose commit waits for no standby of the database. */
+    void withoutStandby(Runnable work);
 }

@@ -68,7 +68,7 @@ class BackupCommands {
             @Override
             public boolean add(String name) {
                 try {
-                    audit.add(ACTOR, BACKUP_STARTED, name);
+                    audit.addForBackup(ACTOR, BACKUP_STARTED, name);
                     return true;
                 } catch (DatabaseException e) {
                     // A full or read-only database needs its backup most.

@@ -1,7 +1,10 @@
 package dev.rensa.wallet.app;
 
 import dev.rensa.protocol.text.Printable;
+import dev.rensa.service.database.LongWork;
 import dev.rensa.service.output.FileErrors;
+import io.agroal.api.AgroalDataSource;
+import io.quarkus.agroal.DataSource;
 import io.quarkus.runtime.Quarkus;
 import io.quarkus.runtime.StartupEvent;
 import jakarta.annotation.Priority;
@@ -60,6 +63,8 @@ final class CommandStart {
         System.setProperty("quarkus.oidc.tenant-enabled", "false");
         // One statement of a large wallet can take minutes.
         System.setProperty("quarkus.datasource.postgresql.jdbc.additional-jdbc-properties.socketTimeout", "3600");
+        // Each silent server of the URL takes its time limit.
+        System.setProperty("quarkus.datasource.postgresql.jdbc.acquisition-timeout", "60");
         if (given.restores()) {
             // A write-ahead log would hold the whole database a second time.
             System.setProperty("sqlite.journal-mode", "DELETE");
@@ -85,7 +90,11 @@ final class CommandStart {
         }
     }
 
-    void runFirst(@Observes @Priority(Integer.MIN_VALUE) StartupEvent event, Instance<BackupCommands> commands) {
+    void runFirst(
+            @Observes @Priority(Integer.MIN_VALUE) StartupEvent event,
+            Instance<BackupCommands> commands,
+            WalletConfig config,
+            @DataSource("postgresql") Instance<AgroalDataSource> pool) {
         WalletCommand given = command;
         if (given == null) {
             return;
@@ -94,7 +103,15 @@ final class CommandStart {
         Thread abort = new Thread(() -> Runtime.getRuntime().halt(FAILED));
         Runtime.getRuntime().addShutdownHook(abort);
         try {
-            commands.get().run(given, System.out);
+            LongWork.Work<IOException> work = () -> commands.get().run(given, System.out);
+            if (!config.postgresql().enabled()) {
+                work.run();
+            } else if (given.restores()) {
+                // A commit without an answer may have succeeded, so the operator decides.
+                new LongWork(pool.get()).once(work);
+            } else {
+                new LongWork(pool.get()).repeatable(work);
+            }
         } catch (IOException e) {
             throw new End(FileErrors.describe(e));
         } finally {

@@ -49,6 +49,11 @@ public final class JdbcAuditStore implements AuditStore {
     }
 
     @Override
+    public void withoutStandby(Runnable work) {
+        database.withoutStandby(work);
+    }
+
+    @Override
     public List<AuditEntry> list(@Nullable String before, int limit) {
         return database.query(
                 "SELECT id, at, actor, action, detail FROM audit_entry WHERE id < ? ORDER BY id DESC LIMIT ?",

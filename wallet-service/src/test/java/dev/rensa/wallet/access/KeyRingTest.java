@@ -315,6 +315,11 @@ class KeyRingTest {
         }
 
         @Override
+        public void withoutStandby(Runnable work) {
+            store.withoutStandby(work);
+        }
+
+        @Override
         public List<AuditEntry> list(@Nullable String before, int limit) {
             return store.list(before, limit);
         }

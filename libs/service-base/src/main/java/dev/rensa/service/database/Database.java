@@ -16,17 +16,18 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
-import org.postgresql.Driver;
 
 /** Runs the transactions and queries of a service's stores. Failures are {@link DatabaseException}s. Thread-safe. */
 public class Database {
 
     /** Writers wait meanwhile, and a backup may read for minutes. */
     private static final int TRUNCATION_WAIT_MILLIS = 200;
+
+    /** A write must see what was committed while it waited for a lock, whatever the database's default is. */
+    private static final String READ_COMMITTED = "SET TRANSACTION ISOLATION LEVEL READ COMMITTED";
 
     private static final Logger LOG = Logger.getLogger(Database.class);
 
@@ -41,6 +42,9 @@ public class Database {
 
     /** This thread's transaction inside {@link #inTransaction}. */
     private final ScopedValue<Enclosing> enclosing = ScopedValue.newInstance();
+
+    /** Bound inside {@link #withoutStandby}. */
+    private final ScopedValue<Boolean> local = ScopedValue.newInstance();
 
     /** By the driver's connection. Closed connections leave when a new one comes, so the pool's size is the bound. */
     private final Map<Connection, StatementCache> caches = new ConcurrentHashMap<>();
@@ -86,7 +90,7 @@ public class Database {
             throw readFailed(e);
         }
         this.beforeWriting = dialect == Dialect.POSTGRESQL
-                ? WriteSessions.mark(process) + ";" + beforeWriting.getOrDefault(dialect, "")
+                ? READ_COMMITTED + ";" + WriteSessions.mark(process) + ";" + beforeWriting.getOrDefault(dialect, "")
                 : beforeWriting.get(dialect);
     }
 
@@ -103,7 +107,7 @@ public class Database {
         return process;
     }
 
-    /** Lets each new write fail at once with this reason. Null permits writes again. */
+    /** Lets each new write that needs the standby fail at once with this reason. Null permits writes again. */
     void refuseWrites(@Nullable String reason) {
         writeRefusal = reason;
     }
@@ -165,6 +169,18 @@ public class Database {
         } finally {
             afterwards.forEach(Runnable::run);
         }
+    }
+
+    /** Like {@link #inTransaction}, but the commit waits for no standby. A failover may therefore lose it. */
+    public void withoutStandby(Runnable work) {
+        ScopedValue.where(local, true)
+                .run(() -> inTransaction(() -> {
+                    if (isShared()) {
+                        write(sql -> sql.execute("SET LOCAL synchronous_commit = local"));
+                    }
+                    work.run();
+                    return true;
+                }));
     }
 
     /**
@@ -248,15 +264,10 @@ public class Database {
         if (!(source instanceof AgroalDataSource pool)) {
             return source.getConnection();
         }
-        var settings = pool.getConfiguration().connectionPoolConfiguration().connectionFactoryConfiguration();
-        Properties properties = new Properties();
-        properties.putAll(settings.jdbcProperties());
+        Properties properties = FailoverDriver.propertiesOf(pool);
         properties.putAll(changedSettings);
-        Stream.concat(Stream.ofNullable(settings.principal()), settings.credentials().stream())
-                .flatMap(secret -> settings.securityProviders().stream()
-                        .flatMap(provider -> Stream.ofNullable(provider.getSecurityProperties(secret))))
-                .forEach(properties::putAll);
-        Connection session = Objects.requireNonNull(new Driver().connect(settings.jdbcUrl(), properties));
+        Connection session =
+                Objects.requireNonNull(new FailoverDriver().connect(FailoverDriver.urlOf(pool), properties));
         new PoolerCheck().onConnectionCreate(session);
         return session;
     }
@@ -343,7 +354,7 @@ public class Database {
 
     private <T> T commit(Call<T> call, DatabaseTransaction.Step begin) throws SQLException {
         String refusal = writeRefusal;
-        if (refusal != null) {
+        if (refusal != null && !local.isBound()) {
             throw new SQLException(refusal);
         }
         if (!isShared()) {

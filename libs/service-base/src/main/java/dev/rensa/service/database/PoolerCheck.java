@@ -27,9 +27,10 @@ public final class PoolerCheck implements AgroalPoolInterceptor {
 
     PoolerCheck() {}
 
-    /** Checks each connection that a pool of PostgreSQL connections opens from now on. */
+    /** Checks each connection that a pool of PostgreSQL connections opens, and replaces the earlier ones. */
     public static AgroalDataSource install(AgroalDataSource pool) {
         pool.setPoolInterceptors(List.of(new PoolerCheck()));
+        pool.flush(AgroalDataSource.FlushMode.GRACEFUL);
         return pool;
     }
 

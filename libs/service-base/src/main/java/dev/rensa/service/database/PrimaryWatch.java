@@ -31,11 +31,11 @@ public final class PrimaryWatch implements AutoCloseable {
     private static final Duration MIN_STANDSTILL = Duration.ofSeconds(5);
 
     /** The queries read no table, so a server that is silent for longer is probably gone. */
-    private static final Map<String, String> SESSION = Map.of("socketTimeout", "3", "loginTimeout", "0");
+    private static final Map<String, String> SESSION = Map.of("socketTimeout", "3");
 
     private static final Wait READ_ONLY =
             new Wait(Dependency.DATABASE, "the database is not writable: the server is a standby, or read-only");
-    private static final Wait NO_STANDBY = new Wait(
+    static final Wait NO_STANDBY = new Wait(
             Dependency.STANDBY,
             "commits wait for a synchronous standby: start it, or change synchronous_standby_names");
 
@@ -46,13 +46,10 @@ public final class PrimaryWatch implements AutoCloseable {
     private final Progress progress;
     private final Task task;
     private final WriteSessions writes;
-    private final PooledSessions pooled = new PooledSessions();
     private final WorkLoop loop;
 
     /** Owned by the loop's thread. */
     private @Nullable Connection session;
-
-    private record Server(String identity, boolean isReadOnly) {}
 
     /**
      * Prepares the watch of a database and its pool.
@@ -75,9 +72,6 @@ public final class PrimaryWatch implements AutoCloseable {
                     Thread.sleep(PERIOD);
                 },
                 this::disconnect);
-        pool.setPoolInterceptors(List.of(new PoolerCheck(), pooled));
-        // The servers of earlier connections are unknown.
-        pool.flush(AgroalDataSource.FlushMode.GRACEFUL);
     }
 
     public void start() {
@@ -97,7 +91,7 @@ public final class PrimaryWatch implements AutoCloseable {
         if (trouble.isPresent()) {
             task.waitsFor(trouble.get().dependency(), trouble.get().detail());
             progress.beginCommonWait(this, trouble.get());
-            // The next connection may find a new primary.
+            // The next connection may find a new primary, which closes all connections to this server.
             disconnect();
             return;
         }
@@ -110,36 +104,15 @@ public final class PrimaryWatch implements AutoCloseable {
     }
 
     private Optional<Wait> examine() throws SQLException {
-        boolean isFresh = session == null;
-        if (session == null) {
+        // ServerList closes this session too, when another connection finds a new primary.
+        if (session == null || session.isClosed()) {
             session = database.ownSession(SESSION);
         }
         Sql sql = new Sql(session);
-        Server server = sql.first(
-                        "SELECT " + PooledSessions.SERVER + ", current_setting('transaction_read_only') = 'on'",
-                        row -> new Server(row.getString(1), row.getBoolean(2)))
-                .orElseThrow();
-        if (server.isReadOnly()) {
+        if (sql.number("SELECT 1 WHERE current_setting('transaction_read_only') = 'on'") == 1) {
             return Optional.of(READ_ONLY);
         }
-        List<Connection> stale = pooled.besides(server.identity());
-        if (!stale.isEmpty()) {
-            if (!isFresh) {
-                // Only a new connection shows where the URL leads now.
-                disconnect();
-                return examine();
-            }
-            abort(stale);
-        }
         return writes.check(sql, progress.nowMillis()) ? Optional.of(NO_STANDBY) : Optional.empty();
-    }
-
-    /** A machine that vanishes closes nothing, so each call on its connections would wait for the socket's timeout. */
-    private static void abort(List<Connection> stale) throws SQLException {
-        LOG.infof("The database has a new primary, or was restarted. Closing %s former connections", stale.size());
-        for (Connection connection : stale) {
-            connection.abort(Runnable::run);
-        }
     }
 
     private void disconnect() {

@@ -4,6 +4,9 @@
 /// about 2.5 times the CPU time for the statements of a payment, and a native image does not support its reflective
 /// mappers without further configuration.
 ///
+/// **Rensa chooses among PostgreSQL's servers itself.** The driver has one time limit for all servers of a URL, and
+/// shuffling them would only make a long pause less likely. See `ServerList`.
+///
 /// **On PostgreSQL a migration is not one transaction.** Replicas of the former release go on working, so each
 /// statement
 /// commits alone and indexes are built concurrently. The former release must work after any statement. See

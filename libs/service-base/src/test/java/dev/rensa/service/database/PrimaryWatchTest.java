@@ -35,7 +35,7 @@ class PrimaryWatchTest {
 
     @BeforeEach
     void start() throws IOException, SQLException {
-        servers = new ReplicatedPostgres();
+        servers = new ReplicatedPostgres(FailoverDriver.class);
         database = replica();
         watch = new PrimaryWatch(database, (AgroalDataSource) servers.source(), Duration.ofSeconds(10), progress);
         database.update("CREATE TABLE counter AS SELECT generate_series(1, 3) AS id, 0 AS last");
@@ -82,6 +82,23 @@ class PrimaryWatchTest {
                 .hasMessageContaining("synchronous standby");
         assertThat(commit).isNotDone();
         assertThat(database.number("SELECT SUM(last) FROM counter")).isZero();
+    }
+
+    @Test
+    void shouldCommitWithoutTheStandbyOnlyWhenAsked() throws SQLException {
+        servers.makeSynchronous();
+        servers.cutReplication();
+        database.refuseWrites("no standby");
+
+        var commit = CompletableFuture.runAsync(
+                () -> database.withoutStandby(() -> database.update("UPDATE counter SET last = 1 WHERE id = 1")),
+                threads);
+
+        assertThat(commit).succeedsWithin(Patience.BOUND);
+        assertThat(database.number("SELECT SUM(last) FROM counter")).isOne();
+        assertThat(database.number("SELECT 1 WHERE current_setting('synchronous_commit') = 'on'"))
+                .isOne();
+        assertThatThrownBy(() -> database.update("DELETE FROM counter")).hasMessageContaining("no standby");
     }
 
     @Test

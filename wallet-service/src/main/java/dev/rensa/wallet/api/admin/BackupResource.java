@@ -124,7 +124,7 @@ public class BackupResource {
             try (OutputStream output = Files.newOutputStream(file)) {
                 backups.write(output, body.passphrase());
             }
-            audit.add(caller.actor(), "backup-made", Files.size(file) + " bytes");
+            audit.addForBackup(caller.actor(), "backup-made", Files.size(file) + " bytes");
             long size = Files.size(file);
             InputStream content = Files.newInputStream(file, StandardOpenOption.DELETE_ON_CLOSE);
             return Response.ok(content)

@@ -9,6 +9,7 @@ import dev.rensa.protocol.transaction.AssetOperation;
 import dev.rensa.protocol.transaction.AssetOperation.Issue;
 import dev.rensa.protocol.transaction.AssetOperation.Redeem;
 import dev.rensa.protocol.transaction.AssetTransaction;
+import dev.rensa.service.database.FailoverDriver;
 import dev.rensa.wallet.fixture.FakeChain;
 import dev.rensa.wallet.fixture.TestDatabase;
 import dev.rensa.wallet.shop.card.CardCode;
@@ -41,7 +42,7 @@ class StandbyPromotionTest {
 
     @BeforeEach
     void open(@TempDir Path directory) throws IOException, SQLException {
-        postgres = new ReplicatedPostgres();
+        postgres = new ReplicatedPostgres(FailoverDriver.class);
         cafe = new Cafe(TestDatabase.of(postgres.source()), directory, FakeChain.quorum());
         cafe.shop.node.setHearsQuorum(true);
         cafe.shop.carryOut(cafe.issuer, new Issue(cafe.points.id(), cafe.hanako.key(), Day.NEVER, 100_000, ""));
