@@ -1,7 +1,5 @@
 package dev.rensa.network.fault;
 
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
-
 import dev.rensa.cli.local.HealthProbe;
 import dev.rensa.fixture.Patience;
 import dev.rensa.network.cluster.LocalPorts;
@@ -22,10 +20,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
-/** Three PostgreSQL servers under Patroni with etcd, on loopback, with the configuration of the manual. */
+/**
+ * Three PostgreSQL servers under Patroni with etcd, with the configuration of the manual. The services and the standbys
+ * reach each server at its distant address. The test's own checks use loopback.
+ */
 final class PatroniCluster implements AutoCloseable {
 
     private static final Path CONFIGURATION =
@@ -38,21 +40,29 @@ final class PatroniCluster implements AutoCloseable {
     private final Path directory;
     private final List<Integer> etcdPorts = LocalPorts.free(2);
     private final List<Member> members =
-            Stream.of("a", "b", "c").map(Member::new).toList();
+            IntStream.range(0, 3).mapToObj(Member::new).toList();
+    private final DistantMachines machines;
     private final Process etcd;
 
     /** One machine. */
     final class Member {
 
+        private final int machine;
         private final String name;
         private final List<Integer> ports = LocalPorts.free(2);
         private Process patroni;
 
-        private Member(String name) {
-            this.name = name;
+        private Member(int machine) {
+            this.machine = machine;
+            this.name = Character.toString('a' + machine);
+        }
+
+        private String distantAddress() {
+            return DistantMachines.address(machine) + ":" + ports.getFirst();
         }
 
         void start() throws IOException {
+            machines.setPower(machine, true);
             // PostgreSQL refuses to run as root.
             ProcessBuilder builder = command(
                     name, "setpriv", "--reuid", OWNER, "--regid", OWNER, "--clear-groups", "patroni", "patroni.yml");
@@ -61,8 +71,8 @@ final class PatroniCluster implements AutoCloseable {
             variables.put("PATRONI_ETCD3_HOSTS", address(etcdPorts.getFirst()));
             variables.put("PATRONI_RESTAPI_LISTEN", address(ports.getLast()));
             variables.put("PATRONI_RESTAPI_CONNECT_ADDRESS", address(ports.getLast()));
-            variables.put("PATRONI_POSTGRESQL_LISTEN", address(ports.getFirst()));
-            variables.put("PATRONI_POSTGRESQL_CONNECT_ADDRESS", address(ports.getFirst()));
+            variables.put("PATRONI_POSTGRESQL_LISTEN", "127.0.0.1," + DistantMachines.LISTEN + ":" + ports.getFirst());
+            variables.put("PATRONI_POSTGRESQL_CONNECT_ADDRESS", distantAddress());
             variables.put("PATRONI_POSTGRESQL_DATA_DIR", directory.resolve(name).toString());
             variables.put(
                     "PATRONI_POSTGRESQL_PGPASS",
@@ -77,7 +87,13 @@ final class PatroniCluster implements AutoCloseable {
             patroni = builder.start();
         }
 
-        /** Its connections stay open and silent, as those of a machine that has vanished. */
+        /** Its address answers no packet, as after a loss of power. */
+        void vanish() throws IOException {
+            machines.setPower(machine, false);
+            freeze();
+        }
+
+        /** Its kernel still accepts connections and data, but the server answers nothing. */
         void freeze() throws IOException {
             // The second pass gets the processes that were started during the first.
             for (int pass = 0; pass < 2; pass++) {
@@ -141,13 +157,9 @@ final class PatroniCluster implements AutoCloseable {
         }
     }
 
-    /** Starts etcd. Skips the test where the programs are missing. */
-    PatroniCluster(Path directory) throws IOException {
-        assumeTrue(
-                "root".equals(System.getProperty("user.name"))
-                        && Stream.of(Path.of("/usr/bin/patroni"), Path.of("/usr/bin/etcd"), VERSIONS)
-                                .allMatch(Files::exists),
-                "this test needs root, and Debian's patroni, python3-etcd, etcd-server and postgresql");
+    /** Starts etcd. */
+    PatroniCluster(Path directory, DistantMachines machines) throws IOException {
+        this.machines = machines;
         this.directory = directory;
         Files.copy(CONFIGURATION, directory.resolve("patroni.yml"));
         Files.setOwner(
@@ -173,13 +185,15 @@ final class PatroniCluster implements AutoCloseable {
         awaitWhole();
     }
 
-    /** Creates a role without privileges and its database, and returns the service's settings. The URL has no options. */
+    /** Creates a role without privileges and its database, and returns the service's settings. The URL has no options, and begins with the primary. */
     Map<String, String> createDatabase(String service) throws SQLException {
         String name = "rensa_" + service;
         primary().number("CREATE ROLE " + name + " LOGIN PASSWORD '" + PASSWORD + "'");
         primary().number("CREATE DATABASE " + name + " OWNER " + name);
-        String hosts =
-                members.stream().map(each -> address(each.ports.getFirst())).collect(Collectors.joining(","));
+        Member first = primary();
+        String hosts = Stream.concat(Stream.of(first), besides(first).stream())
+                .map(Member::distantAddress)
+                .collect(Collectors.joining(","));
         String prefix = "rensa." + service + ".postgresql.";
         return Map.of(
                 prefix + "enabled",

@@ -1,51 +1,25 @@
 package dev.rensa.network.fault;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.rensa.client.RensaWallet;
-import dev.rensa.client.request.NewWallet;
-import dev.rensa.fixture.Patience;
-import dev.rensa.network.cluster.FundedAccount;
-import dev.rensa.network.cluster.LocalExplorer;
-import dev.rensa.network.cluster.LocalNetwork;
-import dev.rensa.network.cluster.LocalNode;
-import dev.rensa.network.cluster.LocalWallet;
-import dev.rensa.network.cluster.TestGenesis;
-import dev.rensa.network.fault.PatroniCluster.Member;
-import dev.rensa.protocol.address.Address;
-import dev.rensa.protocol.block.Block;
-import dev.rensa.protocol.genesis.Genesis;
-import dev.rensa.protocol.money.Amount;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.sql.SQLException;
-import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
-import java.util.stream.Collectors;
-import org.junit.jupiter.api.AfterEach;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Two wallet replicas and an explorer on a Patroni cluster, under load. After each fault all accounts pay again without
- * an operator. The test prints its times, and {@code -Dpatroni.rounds=N} repeats the faults for a median.
+ * Plays the {@link PatroniStory} in a network namespace of its own, where it may delay and drop packets. The test prints
+ * its times, and {@code -Dpatroni.rounds=N} repeats the faults for a median.
  */
 @Tag("long")
 class PatroniIT {
-
-    private static final int PAYERS = 8;
-
-    /** Of one replica during an outage, as docs/operate/postgresql.md states it. */
-    private static final int MAX_CONNECTIONS = 34;
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     Path directory;
@@ -53,183 +27,40 @@ class PatroniIT {
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     Path servers;
 
-    private final FundedAccount treasury = new FundedAccount(0);
-    private final Genesis genesis =
-            TestGenesis.ofValidators("patroni", 1, 100, Block.MAX_TRANSACTION_BYTES / 4, List.of(treasury));
-    private final String recipient = new Address(genesis.addressPrefix(), new FundedAccount(1).publicKey()).toString();
-    private final List<SteadyPayer> payers = new ArrayList<>();
-    private final Map<String, List<Double>> seconds = new LinkedHashMap<>();
-
-    @AfterEach
-    void stop() {
-        payers.forEach(SteadyPayer::close);
-        seconds.forEach((what, times) -> {
-            Collections.sort(times);
-            System.out.printf(
-                    Locale.ROOT,
-                    "%s: median %.1f s (%.1f to %.1f)%n",
-                    what,
-                    times.get(times.size() / 2),
-                    times.getFirst(),
-                    times.getLast());
-        });
-    }
-
     @Test
-    void shouldPayEachRequestOnceAndGoOnAfterEveryFault() throws Exception {
-        try (PatroniCluster cluster = new PatroniCluster(servers);
-                LocalNetwork network = LocalNetwork.ofValidators(directory, 1, 1, genesis, Map.of())) {
-            cluster.start();
-            network.start(1);
-            LocalNode node = network.nodes().getFirst();
-            Map<String, String> settings = walletSettings(cluster, node);
-            try (LocalWallet first = new LocalWallet(network, "wallet-1", settings);
-                    LocalWallet second = new LocalWallet(network, "wallet-2", settings);
-                    LocalExplorer explorer = LocalExplorer.start(network, cluster.createDatabase("explorer"))) {
-                List<LocalWallet> replicas = List.of(first, second);
-                replicas.forEach(LocalWallet::start);
-                replicas.forEach(LocalWallet::awaitReady);
-                startPayers(replicas, node);
+    void shouldPayEachRequestOnceAndGoOnAfterEveryFault() throws IOException, InterruptedException {
+        assumeTrue(
+                "root".equals(System.getProperty("user.name"))
+                        && Stream.of("/usr/bin/patroni", "/usr/bin/etcd", "/usr/lib/postgresql", "/dev/net/tun")
+                                .map(Path::of)
+                                .allMatch(Files::exists),
+                "this test needs root, /dev/net/tun, and Debian's patroni, python3-etcd, etcd-server and postgresql");
 
-                for (int round = 0; round < Integer.getInteger("patroni.rounds", 1); round++) {
-                    freeze(first);
-                    freeze(second);
-                    losePrimary(cluster, () -> awaitIndex(explorer, node));
-                    loseStandbys(cluster, replicas);
-                }
-
-                long paid = payers.stream().mapToLong(SteadyPayer::finish).sum();
-                System.out.println(paid + " payments");
-                replicas.forEach(LocalWallet::awaitAllWorkDone);
-                explorer.awaitAllWorkDone();
-                assertThat(node.client().account(recipient).balance()).isEqualTo(paid);
-            }
-        }
-    }
-
-    private void freeze(LocalWallet replica) throws IOException {
-        PatroniCluster.signal("STOP", replica.processId());
+        Process story = new ProcessBuilder(command()).redirectErrorStream(true).start();
         try {
-            measure("frozen replica, until all accounts pay", this::awaitPayments);
+            Thread output =
+                    Thread.startVirtualThread(() -> story.inputReader().lines().forEach(System.out::println));
+            int status = story.waitFor();
+            output.join();
+            assertThat(status)
+                    .as("the story's exit status; its output has the cause")
+                    .isZero();
         } finally {
-            PatroniCluster.signal("CONT", replica.processId());
+            story.destroyForcibly();
         }
-        replica.awaitReady();
-        awaitPayments();
     }
 
-    private void losePrimary(PatroniCluster cluster, Runnable awaitIndex) throws IOException {
-        Member demoted = cluster.primary();
-        cluster.switchOver(demoted);
-        awaitRecovery("switchover", cluster.besides(demoted));
-        awaitIndex.run();
-        cluster.awaitWhole();
-
-        Member killed = cluster.primary();
-        killed.kill();
-        awaitRecovery("killed primary", cluster.besides(killed));
-        awaitIndex.run();
-        reboot(cluster, killed);
-
-        Member vanished = cluster.primary();
-        vanished.freeze();
-        awaitRecovery("vanished primary", cluster.besides(vanished));
-        awaitIndex.run();
-        reboot(cluster, vanished);
-    }
-
-    private void loseStandbys(PatroniCluster cluster, List<LocalWallet> replicas) throws IOException, SQLException {
-        Member primary = cluster.primary();
-        Member vanished = cluster.synchronousStandby();
-        vanished.freeze();
-        awaitRecovery("vanished standby", List.of(primary));
-        reboot(cluster, vanished);
-
-        for (Member standby : cluster.besides(primary)) {
-            standby.kill();
-        }
-        measure("no standby, until both replicas report it", () -> awaitStall(replicas, "database"));
-        // By then the first commits have timed out.
-        awaitStall(replicas, "lease");
-        for (LocalWallet replica : replicas) {
-            assertThat(replica.passes("ready")).isFalse();
-            assertThat(replica.passes("live")).isTrue();
-            assertThat(replica.client().status().json().toString()).contains("cannot-write", "synchronous standby");
-        }
-        long connections = primary.number("SELECT COUNT(*) FROM pg_stat_activity WHERE usename = 'rensa_wallet'");
-        System.out.println(connections + " connections without a standby");
-        assertThat(connections).isLessThanOrEqualTo((long) replicas.size() * MAX_CONNECTIONS);
-        for (Member standby : cluster.besides(primary)) {
-            standby.start();
-        }
-        awaitRecovery("returning standby", List.of(primary));
-        cluster.awaitWhole();
-        replicas.forEach(LocalWallet::awaitReady);
-    }
-
-    private static void reboot(PatroniCluster cluster, Member member) throws IOException {
-        member.kill();
-        member.start();
-        cluster.awaitWhole();
-    }
-
-    private static void awaitStall(List<LocalWallet> replicas, String task) {
-        String series = "rensa_task_stalled{task=\"" + task + "\",waits_for=\"standby\"";
-        Patience.await()
-                .alias(series)
-                .pollInterval(Duration.ofMillis(250))
-                .until(() -> replicas.stream().allMatch(replica -> replica.metric(series) == 1));
-    }
-
-    private void awaitRecovery(String fault, List<Member> candidates) {
-        measure(fault + ", until the database is writable", () -> PatroniCluster.awaitCommit(candidates));
-        measure(fault + ", from then until all accounts pay", this::awaitPayments);
-    }
-
-    /** The second payment of each account is certainly requested after this call. */
-    private void awaitPayments() {
-        payers.stream()
-                .collect(Collectors.toMap(payer -> payer, payer -> payer.paid() + 2))
-                .forEach(SteadyPayer::awaitPaid);
-    }
-
-    private static void awaitIndex(LocalExplorer explorer, LocalNode node) {
-        long height = node.client().status().height();
-        Patience.await()
-                .alias("the index")
-                .pollInterval(Duration.ofMillis(250))
-                .until(() -> explorer.metric("rensa_explorer_index_height") >= height);
-    }
-
-    private void measure(String what, Runnable wait) {
-        long start = System.nanoTime();
-        wait.run();
-        seconds.computeIfAbsent(what, _ -> new ArrayList<>()).add((System.nanoTime() - start) / 1e9);
-    }
-
-    private Map<String, String> walletSettings(PatroniCluster cluster, LocalNode node)
-            throws IOException, SQLException {
-        Map<String, String> settings = new HashMap<>(cluster.createDatabase("wallet"));
-        Path secret =
-                Files.writeString(Files.createTempFile(directory, "master", ".secret"), "0123456789abcdef".repeat(4));
-        settings.put("rensa.wallet.master-secret-file", secret.toString());
-        settings.put("rensa.wallet.own-nodes", node.url().toString());
-        return settings;
-    }
-
-    /** Each replica holds half of the accounts at first. */
-    private void startPayers(List<LocalWallet> replicas, LocalNode node) {
-        for (int i = 0; i < PAYERS; i++) {
-            RensaWallet wallet = replicas.getFirst().client().wallets().create(NewWallet.labelled("payer " + i));
-            Address address = Address.parse(wallet.address(), genesis.addressPrefix());
-            node.client()
-                    .submit(List.of(
-                            treasury.transfer(genesis.networkHash(), address.key(), Amount.ofCoins(1), Amount.ZERO)));
-            Patience.until(
-                    "the wallet has coins",
-                    () -> node.client().account(wallet.address()).balance() > 0);
-            payers.add(new SteadyPayer(i % 2 == 0 ? replicas : replicas.reversed(), wallet.id(), recipient));
-        }
-        awaitPayments();
+    private List<String> command() {
+        // When the story's process ends, the kernel ends all others of its namespace of processes.
+        List<String> words = new ArrayList<>(List.of("unshare", "--net", "--pid", "--mount-proc", "--kill-child"));
+        // The first process of that namespace must collect the ended servers, which a shell does.
+        words.addAll(List.of("sh", "-c", "\"$@\"; exit $?", "sh"));
+        words.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        words.addAll(List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "--enable-native-access=ALL-UNNAMED"));
+        System.getProperties().stringPropertyNames().stream()
+                .filter(name -> name.matches("(rensa|service|patroni)\\..*|java.io.tmpdir|java.class.path"))
+                .forEach(name -> words.add("-D" + name + "=" + System.getProperty(name)));
+        words.addAll(List.of(PatroniStory.class.getName(), directory.toString(), servers.toString()));
+        return words;
     }
 }
