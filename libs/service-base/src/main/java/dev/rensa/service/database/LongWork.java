@@ -7,7 +7,10 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Properties;
+import java.util.Set;
+import java.util.stream.Stream;
 import org.jboss.logging.Logger;
 
 /**
@@ -22,6 +25,9 @@ public final class LongWork {
     private static final Duration MAX_SILENCE = Duration.ofMinutes(1);
 
     private static final int MAX_ATTEMPTS = 3;
+
+    /** The SQL states of a connection that broke, and of a server that shut down or crashed. */
+    private static final Set<String> LOST = Set.of("08003", "08006", "57P01", "57P02");
 
     private static final String WAITS_FOR_STANDBY =
             "SELECT COUNT(*) FROM pg_stat_activity WHERE wait_event = 'SyncRep' AND datname = current_database()";
@@ -58,7 +64,7 @@ public final class LongWork {
         }
     }
 
-    /** Like {@link #once}, but begins the work again after such a failure. */
+    /** Like {@link #once}, but begins the work again after such a failure, and after a crash or a switchover. */
     public <E extends Exception> void repeatable(Work<E> work) throws E {
         for (int attempt = 1; ; attempt++) {
             int closings = servers.closings();
@@ -66,13 +72,53 @@ public final class LongWork {
                 once(work);
                 return;
             } catch (Exception e) {
-                if (servers.closings() == closings || attempt == MAX_ATTEMPTS) {
+                boolean isLost = servers.closings() != closings || hasLostConnection(e);
+                if (!isLost || attempt == MAX_ATTEMPTS || !awaitPrimary()) {
                     throw e;
                 }
                 LOG.warn("The database server was lost in the middle of the work. Beginning again");
                 pool.flush(AgroalDataSource.FlushMode.IDLE);
             }
         }
+    }
+
+    private static boolean hasLostConnection(Throwable failure) {
+        return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
+                .anyMatch(
+                        cause -> cause instanceof SQLException sql && LOST.contains(String.valueOf(sql.getSQLState())));
+    }
+
+    /** A promotion takes longer than all attempts would. */
+    private boolean awaitPrimary() {
+        long start = System.nanoTime();
+        try {
+            while (!findsPrimary()) {
+                if (System.nanoTime() - start >= maxSilence.toNanos()) {
+                    return false;
+                }
+                Thread.sleep(PERIOD);
+            }
+            return true;
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            return false;
+        }
+    }
+
+    private boolean findsPrimary() {
+        try {
+            servers.connect(probeSettings()).close();
+            return true;
+        } catch (SQLException e) {
+            LOG.debug("no server takes the work yet", e);
+            return false;
+        }
+    }
+
+    private Properties probeSettings() throws SQLException {
+        Properties settings = FailoverDriver.settings(FailoverDriver.urlOf(pool), FailoverDriver.propertiesOf(pool));
+        settings.setProperty("socketTimeout", "3");
+        return settings;
     }
 
     /** Owned by the loop's thread. */
@@ -86,9 +132,7 @@ public final class LongWork {
             List<String> inUse = servers.inUse();
             silentSinceNanos.keySet().retainAll(inUse);
             try {
-                Properties settings =
-                        FailoverDriver.settings(FailoverDriver.urlOf(pool), FailoverDriver.propertiesOf(pool));
-                settings.setProperty("socketTimeout", "3");
+                Properties settings = probeSettings();
                 for (String server : inUse) {
                     if (!isWritable(server, settings)) {
                         // If this finds a new primary, the connections to the former one are closed.

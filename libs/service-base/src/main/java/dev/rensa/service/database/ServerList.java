@@ -4,6 +4,8 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -175,7 +177,12 @@ final class ServerList {
                     .distinct()
                     .forEach(order::add);
         }
-        return List.copyOf(order);
+        List<String> servers = new ArrayList<>(order);
+        if (PGProperty.LOAD_BALANCE_HOSTS.getBoolean(settings)) {
+            Collections.shuffle(servers);
+            servers.sort(Comparator.comparing(failures::containsKey));
+        }
+        return servers;
     }
 
     private synchronized void noteAnswer(String server) {

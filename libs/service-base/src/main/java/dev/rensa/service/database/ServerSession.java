@@ -17,20 +17,8 @@ import org.postgresql.PGConnection;
 import org.postgresql.PGProperty;
 import org.postgresql.util.PSQLState;
 
-/**
- * A connection to one PostgreSQL server.
- *
- * @param server host and port, as in the URL
- * @param identity differs between the servers of a cluster, also behind one address
- * @param isDirect false behind a pooler
- */
-record ServerSession(
-        String server,
-        String identity,
-        boolean isWritable,
-        boolean isDirect,
-        Connection connection,
-        SessionSockets.Opened sockets) {
+/** A connection to one PostgreSQL server. No record, because the native node registers all records and lacks the driver. */
+final class ServerSession {
 
     /** The default of {@code connectTimeout}. It limits each wait for the server: for TCP, TLS and login. */
     private static final int SILENCE_SECONDS = 3;
@@ -43,46 +31,59 @@ record ServerSession(
 
     private static final Logger LOG = Logger.getLogger(ServerSession.class);
 
+    private final String server;
+    private final String identity;
+    private final boolean isWritable;
+    private final boolean isDirect;
+    private final Connection connection;
+    private final SessionSockets.Opened sockets;
+
+    private ServerSession(String server, Connection connection, SessionSockets.Opened sockets) throws SQLException {
+        this.server = server;
+        this.connection = connection;
+        this.sockets = sockets;
+        try (Statement statement = connection.createStatement();
+                ResultSet row = statement.executeQuery(DESCRIBE)) {
+            row.next();
+            identity = row.getString(1);
+            isWritable = row.getBoolean(2);
+            isDirect = row.getInt(3) == connection.unwrap(PGConnection.class).getBackendPID();
+        }
+    }
+
     /** Connects within the limits. {@code socketTimeout} applies only afterwards, because it may be an hour. */
     static ServerSession open(String server, Properties settings) throws SQLException {
-        int silenceSeconds = limit(settings, PGProperty.CONNECT_TIMEOUT, SILENCE_SECONDS);
+        int connectSeconds = limit(settings, PGProperty.CONNECT_TIMEOUT, SILENCE_SECONDS);
+        int loginSeconds = Math.max(connectSeconds, limit(settings, PGProperty.LOGIN_TIMEOUT, LOGIN_SECONDS));
+        // The only server of a URL hides no other, and may be a pooler that queues its clients.
+        boolean isAlone =
+                !settings.getProperty(PGProperty.PG_HOST.getName(), "").contains(",");
+        int silenceSeconds = isAlone ? loginSeconds : connectSeconds;
         int statementSeconds = Math.max(0, PGProperty.SOCKET_TIMEOUT.getInt(settings));
         Properties login = new Properties();
         login.putAll(settings);
         PGProperty.TARGET_SERVER_TYPE.set(login, "any");
-        PGProperty.CONNECT_TIMEOUT.set(login, silenceSeconds);
+        PGProperty.CONNECT_TIMEOUT.set(login, connectSeconds);
         PGProperty.SOCKET_TIMEOUT.set(login, silenceSeconds);
-        PGProperty.LOGIN_TIMEOUT.set(
-                login, Math.max(silenceSeconds, limit(settings, PGProperty.LOGIN_TIMEOUT, LOGIN_SECONDS)));
+        PGProperty.LOGIN_TIMEOUT.set(login, loginSeconds);
         String name = login.getProperty(PGProperty.PG_DBNAME.getName(), "");
         String url = "jdbc:postgresql://" + server + "/" + URLEncoder.encode(name, StandardCharsets.UTF_8);
 
         SessionSockets.Opened sockets = SessionSockets.begin(login, Duration.ofSeconds(silenceSeconds));
         try {
             Connection connection = Objects.requireNonNull(new Driver().connect(url, login));
-            ServerSession session = describe(server, connection, sockets);
+            ServerSession session = new ServerSession(server, connection, sockets);
             connection.setNetworkTimeout(Runnable::run, (int) Math.min(Integer.MAX_VALUE, statementSeconds * 1000L));
             return session;
         } catch (SQLException e) {
             sockets.close();
-            throw explained(e, silenceSeconds);
+            throw explained(e, connectSeconds);
         } catch (RuntimeException e) {
             // The driver reports an interrupt in this way.
             sockets.close();
             throw new SQLException(e.getMessage(), e);
         } finally {
             sockets.endLogin();
-        }
-    }
-
-    private static ServerSession describe(String server, Connection connection, SessionSockets.Opened sockets)
-            throws SQLException {
-        try (Statement statement = connection.createStatement();
-                ResultSet row = statement.executeQuery(DESCRIBE)) {
-            row.next();
-            boolean isDirect =
-                    row.getInt(3) == connection.unwrap(PGConnection.class).getBackendPID();
-            return new ServerSession(server, row.getString(1), row.getBoolean(2), isDirect, connection, sockets);
         }
     }
 
@@ -97,10 +98,10 @@ record ServerSession(
     }
 
     /** The driver's own message for a timeout or an unknown name is only "The connection attempt failed". */
-    private static SQLException explained(SQLException failure, int silenceSeconds) {
+    private static SQLException explained(SQLException failure, int seconds) {
         return switch (failure.getCause()) {
             case SocketTimeoutException _ ->
-                new SQLException("no answer within " + silenceSeconds + " s", failure.getSQLState(), failure);
+                new SQLException("no answer within " + seconds + " s", failure.getSQLState(), failure);
             case IOException cause ->
                 new SQLException(failure.getMessage() + " (" + cause + ")", failure.getSQLState(), failure);
             case null, default -> failure;
@@ -110,6 +111,29 @@ record ServerSession(
     /** False if the server has answered with an error, for example that it has too many clients. */
     static boolean isUnanswered(SQLException failure) {
         return PSQLState.isConnectionError(failure.getSQLState());
+    }
+
+    /** Host and port, as in the URL. */
+    String server() {
+        return server;
+    }
+
+    /** Differs between the servers of a cluster, also behind one address. */
+    String identity() {
+        return identity;
+    }
+
+    boolean isWritable() {
+        return isWritable;
+    }
+
+    /** False behind a pooler. */
+    boolean isDirect() {
+        return isDirect;
+    }
+
+    Connection connection() {
+        return connection;
     }
 
     boolean isClosed() {

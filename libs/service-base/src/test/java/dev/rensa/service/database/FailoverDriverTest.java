@@ -14,9 +14,12 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Future;
@@ -151,6 +154,35 @@ class FailoverDriverTest {
             assertThat(work).succeedsWithin(Patience.BOUND);
             assertThat(ports).containsExactly((long) firstPort, (long) secondPort);
         }
+    }
+
+    @Test
+    void shouldRepeatLongWorkWhoseServerEndsItsConnection() throws SQLException {
+        try (AgroalDataSource pool = TestPostgres.pool(both(), FailoverDriver.class)) {
+            Database database = new Database(pool, "test", Map.of());
+            List<Long> sessions = new ArrayList<>();
+
+            new LongWork(pool).repeatable(() -> {
+                sessions.add(database.number("SELECT pg_backend_pid()"));
+                if (sessions.size() == 1) {
+                    database.number("SELECT 1 FROM pg_terminate_backend(pg_backend_pid()), pg_sleep(60)");
+                }
+            });
+
+            assertThat(sessions).hasSize(2).doesNotHaveDuplicates();
+        }
+    }
+
+    @Test
+    void shouldSpreadConnectionsIfTheUrlAsksForThat() throws SQLException {
+        String url = both() + READ_ONLY + "&targetServerType=any&loadBalanceHosts=true";
+        Set<Integer> ports = new HashSet<>();
+
+        for (int attempt = 0; attempt < 60 && ports.size() < 2; attempt++) {
+            ports.add(portAt(url));
+        }
+
+        assertThat(ports).containsExactlyInAnyOrder(firstPort, secondPort);
     }
 
     @Test
