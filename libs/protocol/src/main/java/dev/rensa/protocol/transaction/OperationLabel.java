@@ -14,7 +14,12 @@ import java.util.regex.Pattern;
  */
 public record OperationLabel(String name, String memo, boolean secondary) {
 
-    private static final Pattern PART_OF_SALE = Pattern.compile("(\\S++) part \\d++ of \\d++");
+    /**
+     * The last number is the amount of the whole sale. A wallet divides a sale that needs over {@link
+     * AssetBody#MAX_OPERATIONS} lots, so {@code Sofa part 1 of 3} is a person's own memo.
+     */
+    private static final Pattern PART_OF_SALE = Pattern.compile("(\\S++) part [1-9]\\d*+ of (?!100$)[1-9]\\d{2,}+");
+
     private static final Pattern PART_OF_REFUND =
             Pattern.compile("(\\S++)(?: debt)?(?: kept:\\d++ owed:\\d++)? [0-9a-f]{32}");
 

@@ -10,6 +10,9 @@ class OperationLabelTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         redeem   | 4712 part 2 of 900                   | sale      | 4712             | false
+        redeem   | 4712 part 1 of 101                   | sale      | 4712             | false
+        redeem   | Sofa part 1 of 3                     | sale      | Sofa part 1 of 3 | false
+        redeem   | TV part 9 of 100                     | sale      | TV part 9 of 100 | false
         issue    | 4712 shop:KEY.12ffa6a1               | earning   | 4712             | false
         issue    | bonus ID                             | issue     | bonus ID         | false
         refund   | 4712 kept:30 owed:30 ID              | refund    | 4712             | false

@@ -164,7 +164,7 @@ final class SearchRows {
                 new Issue(POINT.id(), key(n), Day.NEVER, 1, "line " + n),
                 new Issue(POINT.id(), key(n), Day.NEVER, 1, "bonus " + REFUND_ID),
                 new Issue(POINT.id(), key(n), Day.NEVER, 1, earningMemo(n)),
-                new AssetOperation.Redeem(POINT.id(), key(n), Day.NEVER, 1, "sofa" + n + " part 1 of 3"),
+                new AssetOperation.Redeem(POINT.id(), key(n), Day.NEVER, 1, "sofa" + n + " part 1 of 300"),
                 new AssetOperation.Reclaim(POINT.id(), key(n), key(0), Day.NEVER, 1, "debt" + n + " " + REFUND_ID));
     }
 
