@@ -254,6 +254,12 @@ class TillApiTest {
                         .get(statement)
                         .then()
                         .body("rows.shownAs", hasItems("issue", "sale", "earning", "refund")));
+        String table = as(ADMIN).get(statement.replace("?", ".csv?")).asString();
+        assertThat(table.replace("\"", "").lines())
+                .allMatch(line -> line.split(",", -1).length == 13)
+                .anyMatch(line -> line.endsWith(",transaction,shown_as,shown_memo"))
+                .anyMatch(line -> line.contains(",issue,") && line.endsWith(",earning,4712"))
+                .anyMatch(line -> line.endsWith(",refund,4712"));
         String settlement = "/wallets/" + bakery + "/settlement";
         String sale = as(ADMIN)
                 .get(settlement + "?from=2020-01-01&asset=" + points)

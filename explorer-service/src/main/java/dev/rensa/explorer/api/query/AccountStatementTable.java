@@ -3,6 +3,7 @@ package dev.rensa.explorer.api.query;
 import dev.rensa.explorer.api.problem.ExplorerProblem;
 import dev.rensa.explorer.api.view.AccountStatementInfo;
 import dev.rensa.explorer.api.view.AccountStatementInfo.StatementRowInfo;
+import dev.rensa.protocol.transaction.OperationLabel;
 import dev.rensa.service.books.CsvTable;
 import dev.rensa.service.http.ProblemException;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -39,7 +40,9 @@ public class AccountStatementTable {
                 "memo",
                 "last_day",
                 "transaction",
-                "height");
+                "height",
+                "shown_as",
+                "shown_memo");
         ZoneId zone = ZoneId.of(first.zone());
         writeBalance(table, first, "opening", first.fromMillis(), first.opening());
         long balance = first.opening();
@@ -48,6 +51,7 @@ public class AccountStatementTable {
         while (true) {
             for (StatementRowInfo row : page.rows()) {
                 balance += row.change();
+                OperationLabel label = OperationLabel.of(row.kind(), row.memo());
                 table.time(row.timeMillis(), zone)
                         .text(row.kind())
                         .text(page.symbol())
@@ -59,6 +63,8 @@ public class AccountStatementTable {
                         .text(row.lastDay())
                         .text(row.transaction())
                         .number(row.height())
+                        .text(label.name())
+                        .text(label.memo())
                         .endRow();
             }
             rows += page.rows().size();
@@ -88,7 +94,7 @@ public class AccountStatementTable {
                 .text(statement.symbol())
                 .empty(2)
                 .amount(balance, statement.decimals())
-                .empty(5)
+                .empty(7)
                 .endRow();
     }
 }

@@ -263,7 +263,7 @@ class IndexedBooksTest {
     }
 
     @Test
-    void shouldFilterByTheMemoThatAnOperationShows() {
+    void shouldFilterByTheMemoThatAnOperationShows() throws IOException {
         String refund = "4712 " + "9f".repeat(16);
         PublicKey alice = ALICE.publicKey();
         TransactionId sale = CAFE.at(3).transactions().getFirst().id();
@@ -289,6 +289,14 @@ class IndexedBooksTest {
         assertThat(heights(ALICE, "POINT", "4712", BOB)).containsExactly(7L, 6L);
         assertThat(heights(ALICE, "all", refund, null)).containsExactly(8L, 7L);
         assertThat(heights(CAROL, "all", "4712", null)).isEmpty();
+
+        EntryChoice always = EntryChoice.period("POINT", "2026-01-01", "2030-01", "UTC");
+        ByteArrayOutputStream table = new ByteArrayOutputStream();
+        new AccountStatementTable(statements)
+                .write(statements.statement(address(ALICE), always, null, 100), always, table);
+        assertThat(table.toString(StandardCharsets.UTF_8).replace("\"", "").lines())
+                .allMatch(line -> line.split(",", -1).length == 13)
+                .anyMatch(line -> line.contains(",issue,") && line.endsWith(",earning,4712"));
     }
 
     @Test

@@ -3,6 +3,7 @@ package dev.rensa.network.story;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.net.URLDecoder;
@@ -14,6 +15,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Records the wallet's lists, searches, histories and statements, with all their pages. */
@@ -25,6 +27,8 @@ final class StoryReader {
 
     /** No list of the story has as many pages, unless its cursor is broken. */
     private static final int MAX_PAGES = 100;
+
+    private static final Pattern LAST_TWO_CELLS = Pattern.compile("(?:,(?:(?:\"[^\"]*\")+|[^,\"]*)){2}$");
 
     private final StoryRun run;
     private final StoryWallet wallet;
@@ -51,6 +55,17 @@ final class StoryReader {
         JsonNode answer = wallet.http().get(path);
         run.transcript().add(path, answer);
         return answer;
+    }
+
+    /** Leaves out the columns that the last release lacks. */
+    private void recordTable(String path) {
+        List<String> lines =
+                wallet.http().get(path).valueStream().map(JsonNode::asText).toList();
+        boolean hasLabels = lines.getFirst().contains("shown_as");
+        ArrayNode released = JsonNodeFactory.instance.arrayNode();
+        lines.forEach(
+                line -> released.add(hasLabels ? LAST_TWO_CELLS.matcher(line).replaceFirst("") : line));
+        run.transcript().add(path, released);
     }
 
     void recordLists() {
@@ -158,7 +173,7 @@ final class StoryReader {
         for (String period : periods) {
             pages(path + "/statement?" + funds + period + "&", "after", "rows");
         }
-        record(path + "/statement.csv?" + funds + periods.getFirst());
+        recordTable(path + "/statement.csv?" + funds + periods.getFirst());
     }
 
     private void recordAsset(String asset) {

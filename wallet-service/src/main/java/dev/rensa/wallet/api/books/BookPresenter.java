@@ -85,12 +85,14 @@ final class BookPresenter {
      * Writes a statement page by page. The closing balance is the last row, so a table that was cut off shows it.
      *
      * @param following reads the page after a cursor
+     * @param labelling names the rows of a page
      */
     void write(
             OutputStream out,
             BookPeriod period,
             StatementPage first,
-            Function<StatementCursor, StatementPage> following)
+            Function<StatementCursor, StatementPage> following,
+            Function<StatementPage, StatementLabels> labelling)
             throws IOException {
         CsvTable table = new CsvTable(
                 out,
@@ -104,14 +106,16 @@ final class BookPresenter {
                 "account",
                 "last_day",
                 "height",
-                "transaction");
+                "transaction",
+                "shown_as",
+                "shown_memo");
         (period.hasStart() ? table.time(period.fromMillis(), period.zone()) : table.empty(1)).text("opening");
         endBalanceRow(table, first.opening());
         StatementPage page = first;
         while (page != null) {
+            StatementLabels labels = labelling.apply(page);
             for (StatementRow row : page.rows()) {
-                Posting posting = row.posting();
-                write(table, row(row, OperationLabel.of(posting.kind().code(), posting.memo())), period.zone());
+                write(table, row(row, labels.of(row.posting())), period.zone());
             }
             StatementCursor next = page.next();
             page = next == null ? null : following.apply(next);
@@ -127,7 +131,7 @@ final class BookPresenter {
     }
 
     private void endBalanceRow(CsvTable table, long balance) throws IOException {
-        table.empty(1).amount(balance, decimals).text(symbol).empty(6).endRow();
+        table.empty(1).amount(balance, decimals).text(symbol).empty(8).endRow();
     }
 
     private void write(CsvTable table, BookViews.StatementRowView row, ZoneId zone) throws IOException {
@@ -136,7 +140,8 @@ final class BookPresenter {
                 .amount(row.balance().amount(), decimals)
                 .text(symbol);
         table.text(row.memo()).text(row.counterparty()).number((long) row.account());
-        table.text(row.lastDay()).number(row.height()).text(row.transactionId()).endRow();
+        table.text(row.lastDay()).number(row.height()).text(row.transactionId());
+        table.text(row.shownAs()).text(row.shownMemo()).endRow();
     }
 
     private BookViews.StatementRowView row(StatementRow row, OperationLabel label) {

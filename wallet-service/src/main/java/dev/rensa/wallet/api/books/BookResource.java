@@ -1,5 +1,6 @@
 package dev.rensa.wallet.api.books;
 
+import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.service.books.BookPeriod;
 import dev.rensa.service.books.CsvTable;
 import dev.rensa.service.http.ProblemException;
@@ -40,6 +41,7 @@ import jakarta.ws.rs.core.StreamingOutput;
 import java.time.Duration;
 import java.time.ZoneId;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.media.Content;
@@ -141,11 +143,12 @@ public class BookResource {
         BookSubject subject = subject(id, account, asset);
         BookPeriod period = patiently(() -> books.withStart(subject, asked));
         StatementPage page = patiently(() -> books.statement(subject, period, cursor, limit));
-        return presenter(subject)
-                .statement(
-                        period,
-                        page,
-                        new StatementLabels(payments, nodes.requireNetwork().hash(), page.rows()));
+        return presenter(subject).statement(period, page, labelling().apply(page));
+    }
+
+    private Function<StatementPage, StatementLabels> labelling() {
+        BlockHash network = nodes.requireNetwork().hash();
+        return page -> new StatementLabels(payments, network, page.rows());
     }
 
     @GET
@@ -177,8 +180,13 @@ public class BookResource {
                     "a table has at most " + CsvTable.MAX_ROWS + " rows: choose a shorter period, or one account");
         }
         BookPresenter table = presenter(subject);
+        Function<StatementPage, StatementLabels> labelling = labelling();
         StreamingOutput body = out -> table.write(
-                out, period, first, after -> patiently(() -> books.statement(subject, period, after, CSV_PAGE)));
+                out,
+                period,
+                first,
+                after -> patiently(() -> books.statement(subject, period, after, CSV_PAGE)),
+                labelling);
         return Response.ok(body, CsvTable.MEDIA_TYPE)
                 .header("Content-Disposition", CsvTable.attachment(table.fileName(period, first.end())))
                 .build();
