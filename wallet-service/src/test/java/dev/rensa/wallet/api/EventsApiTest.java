@@ -199,6 +199,23 @@ class EventsApiTest {
     }
 
     @Test
+    void shouldSendTheFirstIdTogetherWithTheHeaders() throws IOException {
+        for (int connection = 0; connection < 20; connection++) {
+            try (Socket socket = new Socket(base.getHost(), base.getPort())) {
+                socket.getOutputStream()
+                        .write("GET /events HTTP/1.1\r\nHost: localhost\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
+                byte[] packet = new byte[8192];
+                int length = socket.getInputStream().read(packet);
+
+                assertThat(new String(packet, 0, length, StandardCharsets.US_ASCII))
+                        .startsWith("HTTP/1.1 200")
+                        .contains("text/event-stream", "X-Accel-Buffering: no")
+                        .containsPattern("\nid:\\d+-\\d+\nevent:position\ndata:\\{}\n\n");
+            }
+        }
+    }
+
+    @Test
     void shouldSayThatAnIdIsNoneOfItsOwn() throws Exception {
         assertThat(listen("/events", "from-elsewhere", line -> line.startsWith("event:")))
                 .contains("event:gap");

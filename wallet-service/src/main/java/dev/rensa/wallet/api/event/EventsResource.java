@@ -8,6 +8,7 @@ import dev.rensa.wallet.transfer.TransferFeed;
 import dev.rensa.wallet.transfer.recovery.RecoveryNeeds;
 import io.smallrye.common.annotation.Blocking;
 import io.smallrye.mutiny.Multi;
+import io.vertx.core.http.HttpServerResponse;
 import jakarta.annotation.security.RolesAllowed;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.HeaderParam;
@@ -19,6 +20,7 @@ import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.sse.OutboundSseEvent;
 import jakarta.ws.rs.sse.Sse;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.regex.Pattern;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.media.Content;
@@ -34,6 +36,9 @@ import org.jspecify.annotations.Nullable;
 public class EventsResource {
     /** The Java library sends this. Up to 0.5 it takes all data for a payment's event, so its heartbeats are comments. */
     private static final Pattern LIBRARY_ACCEPT = Pattern.compile("text/event-stream, ?application/problem\\+json");
+
+    private static final String LIBRARY_HEARTBEAT = "events follow";
+    private static final String NO_BUFFERING = "X-Accel-Buffering";
 
     private final StreamFilters filters;
     private final TransferStreams streams;
@@ -51,7 +56,7 @@ public class EventsResource {
     @Blocking
     @RolesAllowed("reader")
     @Produces(MediaType.SERVER_SENT_EVENTS)
-    @ResponseHeader(name = "X-Accel-Buffering", value = "no")
+    @ResponseHeader(name = NO_BUFFERING, value = "no")
     @Operation(summary = "Streams all changes of transfers and received payments as server-sent events")
     @APIResponse(
             responseCode = "200",
@@ -74,6 +79,7 @@ public class EventsResource {
     public Multi<OutboundSseEvent> streamEvents(
             @Context Sse sse,
             @Context HttpHeaders headers,
+            @Context HttpServerResponse response,
             @QueryParam("wallet") @Nullable String wallet,
             @QueryParam("transfer") @Nullable String transfer,
             @QueryParam("types")
@@ -97,8 +103,27 @@ public class EventsResource {
         boolean isLibrary = LIBRARY_ACCEPT
                 .matcher(String.valueOf(headers.getHeaderString(HttpHeaders.ACCEPT)))
                 .matches();
-        return streams.open(filter, place == null ? null : EventPosition.of(place), caller.session())
-                .map(line -> write(sse, line, isLibrary));
+        EventPosition start = place == null ? streams.now() : EventPosition.of(place);
+        Multi<TransferStreams.Line> lines = streams.open(filter, start, caller.session());
+        if (place == null) {
+            greet(response, start, isLibrary);
+            // The first line repeats the greeting, unless it is a gap.
+            AtomicBoolean isFirst = new AtomicBoolean(true);
+            lines = lines.filter(line -> !isFirst.getAndSet(false) || line.gap());
+        }
+        return lines.map(line -> write(sse, line, isLibrary));
+    }
+
+    /**
+     * Sends the first id in one write with the headers. Quarkus would send the headers alone. A client that lost its
+     * connection after them would have no id to resume from, and miss the payments until it reconnects.
+     */
+    private static void greet(HttpServerResponse response, EventPosition start, boolean isLibrary) {
+        String heartbeat = isLibrary ? ":" + LIBRARY_HEARTBEAT : "event:position\ndata:{}";
+        var _ = response.setChunked(true)
+                .putHeader(HttpHeaders.CONTENT_TYPE, MediaType.SERVER_SENT_EVENTS)
+                .putHeader(NO_BUFFERING, "no")
+                .write("id:" + start + "\n" + heartbeat + "\n\n");
     }
 
     private OutboundSseEvent write(Sse sse, TransferStreams.Line line, boolean isLibrary) {
@@ -108,7 +133,7 @@ public class EventsResource {
         }
         if (line.notice() == null) {
             return isLibrary
-                    ? sse.newEventBuilder().id(id).comment("events follow").build()
+                    ? sse.newEventBuilder().id(id).comment(LIBRARY_HEARTBEAT).build()
                     : SseMessage.heartbeat(id).toEvent(sse);
         }
         return sse.newEventBuilder()

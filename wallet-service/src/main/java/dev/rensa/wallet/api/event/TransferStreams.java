@@ -108,20 +108,23 @@ public final class TransferStreams implements AutoCloseable {
         }
     }
 
+    /** The position of a listener that wants all events from now on. */
+    EventPosition now() {
+        return EventPosition.in(feed, feed.last());
+    }
+
     /**
      * Opens a stream, which ends when its listener is no longer authorised.
      *
-     * @param after the place that the listener saw last; null for all from now on
+     * @param after the place that the listener saw last
      */
-    Multi<Line> open(TransferFeed.Filter filter, @Nullable EventPosition after, Caller.Session who) {
+    Multi<Line> open(TransferFeed.Filter filter, EventPosition after, Caller.Session who) {
         if (!hasRoom(who.name())) {
             throw new ProblemException(
                     WalletProblem.TOO_MANY_LISTENERS,
                     "too many event streams (the limit is " + MAX_LISTENERS + ", and " + MAX_LISTENERS_PER_CALLER
                             + " per caller): try again later");
         }
-        // A client may pay as soon as it has the response's headers, so "now" is fixed before they are sent.
-        EventPosition start = after == null ? EventPosition.in(feed, feed.last()) : after;
         Semaphore demand = new Semaphore(0);
         return Multi.createFrom()
                 .<Line>emitter(
@@ -133,7 +136,7 @@ public final class TransferStreams implements AutoCloseable {
                             }
                             Thread thread = Thread.ofVirtual()
                                     .name("transfer-listener")
-                                    .unstarted(() -> serve(new Listener(emitter, demand, filter, who), start));
+                                    .unstarted(() -> serve(new Listener(emitter, demand, filter, who), after));
                             emitter.onTermination(thread::interrupt);
                             thread.start();
                         },
@@ -219,7 +222,7 @@ public final class TransferStreams implements AutoCloseable {
             TransferFeed.Page page = reading.page();
             if (!reading.continues()) {
                 // The database went back. The page may come from either log, and the number belongs to the old one.
-                place = EventPosition.in(feed, feed.last());
+                place = now();
                 if (!listener.send(new Line(place, null, true))) {
                     return;
                 }

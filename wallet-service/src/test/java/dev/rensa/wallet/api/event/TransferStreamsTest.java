@@ -138,6 +138,19 @@ class TransferStreamsTest {
     }
 
     @Test
+    void shouldNotFinishAPageAfterItsListenerHasLostAccess() {
+        AtomicBoolean holds = new AtomicBoolean(true);
+        var listener = listen(900L, 3, new Caller.Session("key:shop", WalletScope.ALL, holds::get));
+        await(() -> notices(listener).size() == 2);
+
+        holds.set(false);
+        listener.request(1000);
+
+        await(() -> listener.hasCompleted());
+        assertThat(notices(listener)).containsExactly(901L, 902L);
+    }
+
+    @Test
     void shouldTellALimitedKeyOnlyOfItsWallets() {
         var own = listen(990L, 1000, new Caller.Session("key:own", new WalletScope(Set.of("w")), () -> true));
         var other = listen(990L, 1000, new Caller.Session("key:other", new WalletScope(Set.of("x")), () -> true));
@@ -224,15 +237,14 @@ class TransferStreamsTest {
     }
 
     private AssertSubscriber<TransferStreams.Line> listen(@Nullable Long after, long takes, Caller.Session who) {
-        return listen(after == null ? null : new EventPosition(null, after), takes, who);
+        return listen(after == null ? streams.now() : new EventPosition(null, after), takes, who);
     }
 
     private AssertSubscriber<TransferStreams.Line> listen(EventPosition after, long takes) {
         return listen(after, takes, SHOP);
     }
 
-    private AssertSubscriber<TransferStreams.Line> listen(
-            @Nullable EventPosition after, long takes, Caller.Session who) {
+    private AssertSubscriber<TransferStreams.Line> listen(EventPosition after, long takes, Caller.Session who) {
         var subscriber = AssertSubscriber.<TransferStreams.Line>create(takes);
         streams.open(TransferFeed.Filter.ALL, after, who).subscribe().withSubscriber(subscriber);
         return subscriber;
