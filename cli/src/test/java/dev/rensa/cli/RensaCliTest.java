@@ -239,6 +239,13 @@ class RensaCliTest {
     }
 
     @Test
+    void shouldEraseAWalletThatARestoreHasLost() {
+        wallet.on("DELETE /wallets/lost/name?force=true", "{}");
+
+        assertThat(run("wallet erase lost --again --yes").out()).contains("No enrolment brings the wallet lost back");
+    }
+
+    @Test
     void shouldListOpenAndUnpaidPayments() {
         for (String state : List.of("open", "unpaid")) {
             wallet.on("GET /transfers?asset=all&state=" + state, "{'transfers':[]}");

@@ -216,8 +216,21 @@ public final class WalletCommands {
             },
             footer = "wallet erase customer-1234")
     static void erase(
-            @Parameters(paramLabel = "NAME", description = "its name") String name, @Mixin WalletSession session) {
+            @Parameters(paramLabel = "NAME", description = "its name") String name,
+            @Option(
+                            names = "--again",
+                            description =
+                                    "after a restore: NAME is the id of an erased wallet, which the backup may lack")
+                    boolean again,
+            @Mixin WalletSession session) {
         Terminal terminal = session.terminal();
+        if (again) {
+            terminal.confirm("Erase the name of the wallet with the id " + name + "? This cannot be undone.");
+            session.rensa().wallets().eraseAgain(name);
+            terminal.result(JsonObject.EMPTY.with("id", name));
+            terminal.say("Erased. No enrolment brings the wallet " + name + " back.");
+            return;
+        }
         RensaWallet wallet = session.names().wallet(name);
         terminal.confirm("Erase the name of " + wallet + "? This cannot be undone.");
         terminal.result(wallet.eraseName().json());

@@ -67,6 +67,16 @@ public final class WalletDirectory {
         return wallet(calls.http.json(HttpCall.get("wallets", id)));
     }
 
+    /**
+     * Repeats {@link RensaWallet#eraseName()} after a restore. If the restore has lost the wallet, no enrolment will bring
+     * it back. It needs the role admin.
+     */
+    public void eraseAgain(String id) {
+        calls.http.json(HttpCall.of("DELETE", "wallets", id, "name")
+                .query("force", true)
+                .repeatable());
+    }
+
     /** The wallet with this reference. */
     public Optional<RensaWallet> find(String reference) {
         return list("reference", reference).items().stream()

@@ -60,8 +60,13 @@ public interface WalletStore {
 
     void rename(WalletId id, String label);
 
-    /** Replaces a wallet's label, and deletes its reference, the names of its accounts, and its contacts. */
+    /**
+     * Replaces a wallet's label, and deletes its reference, the names of its accounts, and its contacts. It records the
+     * erasure also if no wallet has the id.
+     */
     void eraseName(WalletId id, String label);
+
+    boolean isErased(WalletId id);
 
     /** Names an account; null removes its name. */
     void rename(WalletId id, int index, @Nullable String label);

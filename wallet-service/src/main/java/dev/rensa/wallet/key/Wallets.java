@@ -160,6 +160,11 @@ public final class Wallets {
         }
     }
 
+    /** Whether a wallet's name was erased. The wallet need not be stored. */
+    public boolean isErased(WalletId id) {
+        return store.isErased(id);
+    }
+
     /** Names an account; null removes its name. */
     public void rename(WalletId id, int index, @Nullable String label) {
         store.rename(id, index, label);

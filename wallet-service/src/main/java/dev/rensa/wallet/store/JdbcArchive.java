@@ -58,7 +58,8 @@ public final class JdbcArchive implements Archive {
             "sale_part",
             "card_due",
             "till_hour",
-            "found_earning");
+            "found_earning",
+            "erased_wallet");
 
     /** They follow the other tables. A backup of a release up to 0.6 has the {@link OldTables} instead, anywhere. */
     static final List<String> PAYMENTS = List.of(

@@ -176,12 +176,19 @@ public final class JdbcWalletStore implements WalletStore {
                     "UPDATE wallet SET label = ?, reference = NULL, indexed_label = NULL WHERE id = ?",
                     label,
                     id.value());
+            sql.update("INSERT INTO erased_wallet (id) VALUES (?) ON CONFLICT DO NOTHING", id.value());
             NameIndex.remove(sql, List.of(id.value()));
             sql.update("UPDATE account SET label = NULL WHERE wallet_id = ?", id.value());
             sql.update(
                     "DELETE FROM contact WHERE public_key IN (SELECT public_key FROM account WHERE wallet_id = ?)",
                     id.value());
         });
+    }
+
+    @Override
+    public boolean isErased(WalletId id) {
+        return !database.query("SELECT id FROM erased_wallet WHERE id = ?", row -> row.getString(1), id.value())
+                .isEmpty();
     }
 
     private static Wallet read(ResultSet row) throws SQLException {

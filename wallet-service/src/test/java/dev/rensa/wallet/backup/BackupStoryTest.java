@@ -386,6 +386,7 @@ class BackupStoryTest {
         var database = former.database();
         former.wallets().addAccount(former.wallets().find(payer.wallet()).orElseThrow(), "coins");
         TestWallets.watch(former.wallets(), "watched", List.of(WATCHED));
+        former.wallets().eraseName(new WalletId("lost"));
         new ContactStore(database).put(new Contact("Aiko", RECIPIENT, "pays on Fridays", 1));
         WalletId wallet = payer.wallet();
         new JdbcPolicyStore(database)

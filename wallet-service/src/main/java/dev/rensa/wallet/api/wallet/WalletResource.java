@@ -49,6 +49,7 @@ import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.media.Content;
@@ -65,6 +66,8 @@ import org.jspecify.annotations.Nullable;
 @Tag(name = "wallets")
 @Watched
 public class WalletResource {
+
+    private static final Pattern WALLET_ID = Pattern.compile("[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}");
 
     private final Wallets wallets;
     private final WalletLookup lookup;
@@ -244,13 +247,29 @@ public class WalletResource {
             summary = "Erases the label and the reference of a wallet, for example of a customer who leaves",
             description =
                     "It also erases the labels of its accounts, and the contacts with its addresses. Balances, payments and cards stay. The reference can then be given to a new wallet.")
-    @APIResponse(responseCode = "200", description = "The wallet, with a label made from its id")
+    @APIResponseSchema(
+            value = WalletViews.WalletView.class,
+            responseCode = "200",
+            responseDescription = "The wallet, with a label made from its id")
+    @APIResponse(responseCode = "204", description = "With `force`: no wallet has this id, and none will get it")
     @APIResponse(responseCode = "404", description = "unknown-wallet")
     @RecoveryNeeds({})
-    public WalletViews.WalletView eraseWalletName(@PathParam("id") String id) {
-        WalletId wallet = lookup.wallet(id).id();
+    public Response eraseWalletName(
+            @PathParam("id") String id,
+            @QueryParam("force")
+                    @DefaultValue("false")
+                    @Schema(
+                            description =
+                                    "Also accepts the id of a wallet that a restore has lost, so that no enrolment brings it back")
+                    boolean force) {
+        WalletId wallet = force && WALLET_ID.matcher(id).matches()
+                ? new WalletId(id)
+                : lookup.wallet(id).id();
         audit.apply(caller.actor(), "wallet-name-erased", "wallet " + wallet, () -> wallets.eraseName(wallet));
-        return presenter.wallet(lookup.wallet(id), (String) null);
+        return wallets.find(wallet)
+                .map(stored -> Response.ok(presenter.wallet(stored, (String) null)))
+                .orElseGet(Response::noContent)
+                .build();
     }
 
     @POST

@@ -10,7 +10,6 @@ import dev.rensa.wallet.key.Wallet;
 import dev.rensa.wallet.key.WalletName;
 import dev.rensa.wallet.shop.customer.Customers;
 import java.nio.file.Path;
-import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -32,25 +31,56 @@ class ErasureAfterRestoreTest {
     }
 
     @Test
-    void shouldFindTheNextCustomerWhenTheErasureIsRepeatedAfterARestore() {
-        WalletName shared = new WalletName("Customer", "08011112222");
-        Supplier<Wallet> enrol = () -> cafe.shop
-                .customers
-                .enrol(shared, Customers.Origin.ENROLLER, "key:desk")
-                .wallet();
-        cafe.shop.customers.enrol(new WalletName("First", "09012345678"), Customers.Origin.ENROLLER, "key:desk");
-        TestDatabase snapshot = cafe.snapshot();
-        Wallet former = enrol.get();
-        cafe.shop.carryOut(cafe.issuer, new AssetOperation.Issue(cafe.points.id(), keyOf(former), Day.NEVER, 5, ""));
+    void shouldGiveANewCustomerAnEmptyWalletWhenTheErasureOfALostWalletIsRepeated() {
+        TestDatabase snapshot = snapshotBeforeTheEnrolment();
+        Wallet former = enrolWithPoints();
         cafe.shop.wallet.wallets().eraseName(former.id());
-        Wallet next = enrol.get();
+        restore(snapshot);
+
+        cafe.shop.wallet.wallets().eraseName(former.id());
+
+        Customers.Enrolled next = enrol();
+        assertThat(keyOf(next.wallet())).isNotEqualTo(keyOf(former));
+        assertThat(next.returned()).isFalse();
+    }
+
+    @Test
+    void shouldBringBackTheLastOwnerOfAReferenceThatTheLedgerKnows() {
+        TestDatabase snapshot = snapshotBeforeTheEnrolment();
+        Wallet first = enrolWithPoints();
+        cafe.shop.wallet.wallets().eraseName(first.id());
+        Wallet second = enrolWithPoints();
+        cafe.shop.wallet.wallets().eraseName(second.id());
+        Wallet last = enrolWithPoints();
+        restore(snapshot);
+
+        Wallet returned = enrol().wallet();
+
+        assertThat(keyOf(returned)).isEqualTo(keyOf(last));
+        cafe.shop.wallet.wallets().eraseName(returned.id());
+        assertThat(keyOf(enrol().wallet())).isNotIn(keyOf(first), keyOf(second), keyOf(last));
+    }
+
+    /** The first enrolment creates the seed, which the backup must have. */
+    private TestDatabase snapshotBeforeTheEnrolment() {
+        cafe.shop.customers.enrol(new WalletName("First", "09012345678"), Customers.Origin.ENROLLER, "key:desk");
+        return cafe.snapshot();
+    }
+
+    private void restore(TestDatabase snapshot) {
         cafe.putBack(snapshot);
         cafe.shop.recover();
+    }
 
-        assertThat(enrol.get().id()).isEqualTo(former.id());
-        cafe.shop.wallet.wallets().eraseName(former.id());
+    private Customers.Enrolled enrol() {
+        return cafe.shop.customers.enrol(
+                new WalletName("Customer", "08011112222"), Customers.Origin.ENROLLER, "key:desk");
+    }
 
-        assertThat(keyOf(enrol.get())).isEqualTo(keyOf(next));
+    private Wallet enrolWithPoints() {
+        Wallet wallet = enrol().wallet();
+        cafe.shop.carryOut(cafe.issuer, new AssetOperation.Issue(cafe.points.id(), keyOf(wallet), Day.NEVER, 5, ""));
+        return wallet;
     }
 
     private static PublicKey keyOf(Wallet wallet) {
