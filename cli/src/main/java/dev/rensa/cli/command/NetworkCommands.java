@@ -8,6 +8,7 @@ import dev.rensa.cli.local.HomeProcesses;
 import dev.rensa.cli.local.NetworkHome;
 import dev.rensa.cli.local.NetworkSettings;
 import dev.rensa.cli.local.ProcessName;
+import dev.rensa.cli.local.ProcessTable;
 import dev.rensa.cli.local.join.Invitation;
 import dev.rensa.cli.local.unit.SystemdUnits;
 import dev.rensa.cli.local.up.NetworkStart;
@@ -148,7 +149,8 @@ public final class NetworkCommands {
         List<ProcessName> names = named(words, home);
         new HomeProcesses(home, terminal).start(names);
         NetworkSettings network = home.settings();
-        names.forEach(name -> terminal.say(name + " is healthy: " + network.url(name)));
+        names.forEach(name -> terminal.say(
+                name + " " + ProcessTable.lockedState(name, network).orElse("is healthy") + ": " + network.url(name)));
         report(names, network::url, terminal);
     }
 

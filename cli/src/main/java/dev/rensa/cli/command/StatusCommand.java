@@ -2,6 +2,7 @@ package dev.rensa.cli.command;
 
 import dev.rensa.cli.local.IsolationWarning;
 import dev.rensa.cli.local.NetworkHome;
+import dev.rensa.cli.local.ProcessName;
 import dev.rensa.cli.local.ProcessTable;
 import dev.rensa.cli.session.WalletSession;
 import dev.rensa.cli.status.Status;
@@ -13,6 +14,7 @@ import dev.rensa.client.view.ServiceStatus;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -38,17 +40,29 @@ public final class StatusCommand {
         Optional<ServiceStatus> wallet = home.wasStarted() ? session.statusIfAnswering() : Optional.empty();
         List<String> obstacles = wallet.map(ServiceStatus::obstacles)
                 .orElseGet(() -> home.wasStarted() ? ProcessTable.walletObstacles(home.settings()) : List.of());
-        boolean refuses = WalletStatusReport.refusesPayments(obstacles);
-        if (ProcessTable.print(home, terminal, refuses)) {
+        ProcessTable.Summary processes = ProcessTable.print(home, terminal, !obstacles.isEmpty());
+        boolean standsStill = false;
+        if (processes.anyRuns()) {
             terminal.say("");
-            Status.print(home.settings().nodes(), terminal);
+            standsStill = Status.print(home.settings().nodes(), terminal);
             wallet.ifPresent(status -> WalletStatusReport.printNotices(status.json(), terminal));
             IsolationWarning.print(home.settings(), terminal);
-            if (refuses) {
-                throw wallet.map(WalletStatusReport::cannotPay)
-                        .orElseGet(() -> new CommandFailure(
-                                ExitStatus.UNAVAILABLE, "not-ready", "The wallet cannot pay now. " + obstacles));
-            }
         }
+        if (!obstacles.isEmpty()) {
+            throw wallet.map(WalletStatusReport::cannotPay)
+                    .orElseGet(() -> notReady("The wallet cannot pay now. " + obstacles));
+        }
+        // The nodes report a standstill before the wallet has read it.
+        if (standsStill) {
+            throw notReady("The ledger stands still.");
+        }
+        if (!processes.failed().isEmpty()) {
+            throw notReady("These processes do not work: "
+                    + processes.failed().stream().map(ProcessName::toString).collect(Collectors.joining(", ")) + ".");
+        }
+    }
+
+    private static CommandFailure notReady(String message) {
+        return new CommandFailure(ExitStatus.UNAVAILABLE, "not-ready", message);
     }
 }

@@ -27,8 +27,22 @@ public final class ProcessTable {
                 .toList();
     }
 
-    /** Prints the table, and tells whether any process runs. */
-    public static boolean print(NetworkHome home, Terminal terminal, boolean walletRefuses) throws IOException {
+    /** What {@code up} and {@code start} say of a service whose probe is up. A locked vault leaves the probe up. */
+    public static Optional<String> lockedState(ProcessName name, NetworkSettings network) {
+        return name.equals(ProcessName.WALLET) && walletObstacles(network).contains("vault-locked")
+                ? Optional.of("runs, but cannot pay until you unlock its vault")
+                : Optional.empty();
+    }
+
+    /**
+     * What the table has shown.
+     *
+     * @param failed the processes that are down or not healthy
+     */
+    public record Summary(boolean anyRuns, List<ProcessName> failed) {}
+
+    /** Prints the table. */
+    public static Summary print(NetworkHome home, Terminal terminal, boolean walletRefuses) throws IOException {
         if (!home.wasStarted()) {
             throw CommandFailure.refused(
                     "no-network",
@@ -36,12 +50,17 @@ public final class ProcessTable {
         }
         NetworkSettings network = home.settings();
         List<String> remarks = new ArrayList<>();
+        List<ProcessName> failed = new ArrayList<>();
         boolean anyRuns = false;
         boolean anyIsElsewhere = false;
         for (ProcessName name : network.names()) {
             Optional<RunningProcess> process = RunningProcess.find(home, name);
             boolean isElsewhere = process.isEmpty() && DataLocks.isHeld(home, name);
-            String state = process.map(running -> state(running, network, walletRefuses))
+            boolean isHealthy = (process.isPresent() || isElsewhere) && HealthProbe.passes(network.readiness(name));
+            if (!isHealthy) {
+                failed.add(name);
+            }
+            String state = process.map(running -> state(running, isHealthy, walletRefuses))
                     .orElseGet(() -> isElsewhere
                             ? "runs elsewhere: an unknown process has locked its data"
                             : down(name, network));
@@ -66,7 +85,7 @@ public final class ProcessTable {
             terminal.say("");
             remarks.forEach(remark -> terminal.say("  " + remark));
         }
-        return anyRuns;
+        return new Summary(anyRuns, failed);
     }
 
     private static List<String> whyEnded(ProcessName name, NetworkHome home) {
@@ -82,9 +101,9 @@ public final class ProcessTable {
                 .orElse(List.of());
     }
 
-    private static String state(RunningProcess process, NetworkSettings network, boolean walletRefuses) {
+    private static String state(RunningProcess process, boolean isHealthy, boolean walletRefuses) {
         String number = "    process " + process.handle().pid();
-        String health = HealthProbe.passes(network.readiness(process.name()))
+        String health = isHealthy
                 ? (walletRefuses && process.name().equals(ProcessName.WALLET) ? "cannot pay" : "is healthy") + number
                 : "is not healthy" + number + ", see ./rensa logs " + process.name();
         return health

@@ -32,8 +32,8 @@ public final class Status {
 
     private Status() {}
 
-    /** Prints one line a node, how the nodes found each other, and the verdict. */
-    public static void print(List<URI> nodes, Terminal terminal) {
+    /** Prints one line a node, how the nodes found each other, and the verdict. Returns whether a node reports a standstill. */
+    public static boolean print(List<URI> nodes, Terminal terminal) {
         PrintStream out = terminal.out();
         Map<NodeClient, StatusView> answers = new LinkedHashMap<>();
         StandstillReport standstills = new StandstillReport();
@@ -82,6 +82,7 @@ public final class Status {
         } else if (down.size() == nodes.size()) {
             printStep("Start what is down:", List.of(terminal.program() + " up"), terminal);
         }
+        return !standstills.lines().isEmpty();
     }
 
     private static Optional<StandstillView> standstill(NodeClient node, StatusView status) {

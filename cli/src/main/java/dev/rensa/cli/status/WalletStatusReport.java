@@ -11,7 +11,6 @@ import dev.rensa.protocol.api.standstill.StandstillView;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 
 /** Prints the state of a wallet service and of its nodes. */
 public final class WalletStatusReport {
@@ -51,11 +50,6 @@ public final class WalletStatusReport {
             throw cannotPay(status);
         }
         terminal.result(status.json());
-    }
-
-    /** Whether the wallet refuses all payments for a cause that no node's line shows. */
-    public static boolean refusesPayments(List<String> obstacles) {
-        return obstacles.stream().anyMatch(Set.of("database", "vault-locked", "too-many-open-transfers")::contains);
     }
 
     public static CommandFailure cannotPay(ServiceStatus status) {

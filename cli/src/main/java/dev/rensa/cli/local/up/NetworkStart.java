@@ -11,6 +11,7 @@ import dev.rensa.cli.local.NetworkHome;
 import dev.rensa.cli.local.NetworkSettings;
 import dev.rensa.cli.local.NodeProgram;
 import dev.rensa.cli.local.ProcessName;
+import dev.rensa.cli.local.ProcessTable;
 import dev.rensa.cli.local.RunningProcess;
 import dev.rensa.cli.terminal.CommandFailure;
 import dev.rensa.cli.terminal.Terminal;
@@ -73,7 +74,8 @@ public final class NetworkStart {
         for (ProcessName name : network.names()) {
             wait.await(name, network.readiness(name));
             String state = wait.hasStarted(name) ? "is healthy after " + wait.seconds() + " s" : "is already running";
-            terminal.announce(StartReport.row(name, state));
+            terminal.announce(StartReport.row(
+                    name, ProcessTable.lockedState(name, network).orElse(state)));
         }
         Files.deleteIfExists(home.joinBlockFile());
         return network;

@@ -29,7 +29,7 @@ class ChangingAddressesIT {
             assertThat(shop.run("./rensa status")).contains("node-1 listens on port 7401 at " + FIRST + ".");
 
             shop.wakeAt(SECOND);
-            assertThat(shop.run("./rensa status")).contains("--listen ADDRESS", "--serve ADDRESS");
+            assertThat(shop.attempt("./rensa status").output()).contains("--listen ADDRESS", "--serve ADDRESS");
             assertThat(shop.run("./rensa down; ./rensa up")).doesNotContain("--join", "/till");
             assertThat(shop.openPorts()).isEmpty();
 

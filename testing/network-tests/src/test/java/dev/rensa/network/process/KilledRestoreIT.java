@@ -79,9 +79,9 @@ class KilledRestoreIT {
         runSuccessfully("start", "node-1");
         // The restore stops a running network between steps 3 and 4.
         KilledCommand.runUntil(3, rensa, "restore", backup, "--yes");
-        assertThat(runSuccessfully("status")).containsPattern("node-1 .* is healthy");
+        assertThat(rensa.run("status").output()).containsPattern("node-1 .* is healthy");
         KilledCommand.runUntil(4, rensa, "restore", backup, "--yes");
-        assertThat(runSuccessfully("status")).doesNotContain("is healthy");
+        assertThat(rensa.run("status").output()).doesNotContain("is healthy");
         assertThat(runSuccessfully("restore", backup, "--yes"))
                 .contains("wallet     is healthy")
                 .doesNotContain("./rensa demo");
@@ -89,7 +89,7 @@ class KilledRestoreIT {
         Await.until(
                 "the follower has the ledger",
                 Duration.ofMinutes(2),
-                () -> runSuccessfully("status"),
+                () -> rensa.run("status").output(),
                 () -> node(2).block(tip).isPresent());
     }
 
@@ -100,7 +100,7 @@ class KilledRestoreIT {
 
         assertThat(outcome.output()).contains("Nothing was restored");
         assertThat(outcome.exitCode()).isEqualTo(1);
-        assertThat(runSuccessfully("status")).doesNotContain("is down");
+        assertThat(rensa.run("status").output()).doesNotContain("is down");
     }
 
     private void resetToStateBeforeRestore() {

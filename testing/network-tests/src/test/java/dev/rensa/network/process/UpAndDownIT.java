@@ -111,6 +111,20 @@ class UpAndDownIT {
 
         assertThat(status.output()).containsPattern("wallet .* cannot pay").contains("The vault is locked");
         assertThat(status.exitCode()).isEqualTo(3);
+        assertThat(rensa.run(UP).output()).containsPattern("wallet +runs, but cannot pay");
+    }
+
+    @Test
+    void shouldFailTheStatusWhileAProcessIsDown() {
+        assertThat(rensa.run(UP).succeeded()).isTrue();
+        assertThat(rensa.run("kill", "explorer").succeeded()).isTrue();
+
+        var withoutExplorer = rensa.run("status");
+
+        assertThat(withoutExplorer.output()).contains("These processes do not work: explorer.");
+        assertThat(withoutExplorer.exitCode()).isEqualTo(3);
+        assertThat(rensa.run("down").succeeded()).isTrue();
+        assertThat(rensa.run("status").exitCode()).isEqualTo(3);
     }
 
     private void requireLocksToShowTheServices() throws IOException {
