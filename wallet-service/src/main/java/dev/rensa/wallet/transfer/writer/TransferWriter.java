@@ -93,6 +93,7 @@ public final class TransferWriter implements AutoCloseable {
     private volatile boolean ended;
 
     private volatile int openCount;
+    private volatile int openLines;
     private final LongAdder acceptedCount = new LongAdder();
     private final CommitListeners listeners = new CommitListeners();
 
@@ -161,9 +162,9 @@ public final class TransferWriter implements AutoCloseable {
         return openCount;
     }
 
-    /** Whether so many transfers are open that each new one is refused. */
+    /** Whether so many transfers are open that each new one is refused. Each operation on assets counts. */
     public boolean isFull() {
-        return openCount >= Funds.MAX_OPEN;
+        return openLines >= Funds.MAX_OPEN;
     }
 
     /** Transfers accepted since the start. */
@@ -349,6 +350,7 @@ public final class TransferWriter implements AutoCloseable {
         flush(run);
         WriterState current = state;
         openCount = current == null ? 0 : current.open().count();
+        openLines = current == null ? 0 : current.open().lines();
     }
 
     /** Accepts the collected requests in one commit. */
