@@ -70,6 +70,38 @@ class LostAnswerPageTest extends PageTestBase {
     }
 
     @Test
+    void shouldSendAndTakeBackAssetsOnce() {
+        begin();
+        String points = AssetSteps.freshSymbol();
+        String own = WalletSteps.address(payer);
+        carryOut(
+                payer,
+                chain,
+                "{'kind':'define','definition':{'symbol':'%s','transferable':true,'controllable':true}}"
+                        .formatted(points),
+                move("issue", "100", points, own),
+                move("issue", "100", points, payee));
+        String redemption = carryOut(payer, chain, move("redeem", "20", points, payee));
+        String sale = when().get("/transfers/" + redemption).path("transactionId");
+
+        paysOnce(payer, "/wallets/" + payer + "/0/transfer/" + points, () -> fillPayment("5"));
+        paysOnce(
+                payer,
+                "/assets/" + points + "/refund/" + sale,
+                () -> page.getByLabel("Amount").fill("5"));
+        paysOnce(payer, "/assets/" + points + "/reclaim", () -> {
+            page.getByLabel("From account").fill(payee);
+            page.getByLabel("To account").fill(own);
+            page.getByLabel("Amount").fill("5");
+        });
+        paysOnce(payer, "/assets/" + points + "/revoke", () -> {
+            page.locator("main [data-part=holder]").fill(payee);
+            page.getByLabel("Amount").fill("5");
+            page.locator("main select[data-part=expiry]").selectOption("never");
+        });
+    }
+
+    @Test
     void shouldOfferTheFormAgainOnlyAfterACertainFirstAnswer() {
         begin();
         for (WalletAnswer first : WalletAnswer.values()) {
