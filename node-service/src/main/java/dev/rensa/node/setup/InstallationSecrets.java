@@ -25,8 +25,7 @@ final class InstallationSecrets {
 
     /** Two Kubernetes Secrets whose names begin with this one. */
     String manifests(String name) {
-        StringBuilder yaml =
-                new StringBuilder("""
+        return """
             # Keep this file secret. A quorum of the validators' keys controls the ledger.
             apiVersion: v1
             kind: Secret
@@ -47,11 +46,17 @@ final class InstallationSecrets {
               admin-key: "%s"
               # For backup.hold. It permits only the call with which the backup tells the nodes where it ends.
               hold-key: "%s"
-            """.formatted(name, randomHex(), randomHex(), name, randomHex(), randomHex()));
+            """.formatted(name, randomHex(), randomHex(), name, randomHex(), randomHex()) + podEntries(0);
+    }
+
+    /** The entries of the validators' Secret that give these keys to the pods from one number on. */
+    String podEntries(int firstPod) {
+        StringBuilder yaml = new StringBuilder();
         for (int i = 0; i < keys.size(); i++) {
             byte[] secret = keys.get(i).toBytes();
-            yaml.append("  node-%s.key: \"%s\"\n".formatted(i, HexFormat.of().formatHex(secret)));
-            yaml.append("  node-%s.admin-key: \"%s\"\n".formatted(i, randomHex()));
+            yaml.append("  node-%s.key: \"%s\"\n"
+                    .formatted(firstPod + i, HexFormat.of().formatHex(secret)));
+            yaml.append("  node-%s.admin-key: \"%s\"\n".formatted(firstPod + i, randomHex()));
             Arrays.fill(secret, (byte) 0);
         }
         return yaml.toString();

@@ -46,6 +46,15 @@ final class ValidatorKeyCommand implements Callable<Integer> {
     @Option(names = "--directory", description = "where the files are written (default: ${DEFAULT-VALUE})")
     private Path directory = Path.of("validator");
 
+    @Option(names = "--pod", paramLabel = "N", description = "the key is for this further pod of your installation")
+    private @Nullable Integer pod;
+
+    @Option(
+            names = "--secrets",
+            paramLabel = "FILE",
+            description = "with --pod: the installation's secrets.yaml, to which the key is added")
+    private @Nullable Path installation;
+
     @Option(
             names = {"-h", "--help"},
             usageHelp = true,
@@ -55,9 +64,41 @@ final class ValidatorKeyCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
+        InstallationSecrets secrets = new InstallationSecrets(1, new SecureRandom());
+        PrintWriter out = Objects.requireNonNull(spec).commandLine().getOut();
+        if (pod != null && installation != null) {
+            addPod(secrets, new SecretsFile(installation), pod, out);
+        } else if (pod != null || installation != null) {
+            throw new SetupException("--pod and --secrets need each other.");
+        } else {
+            createInstallation(secrets, out);
+        }
+        out.flush();
+        return 0;
+    }
+
+    /** The public files come last, so that nobody can list a key that was not saved. */
+    private void addPod(InstallationSecrets secrets, SecretsFile file, int number, PrintWriter out) {
+        OutputFolder folder = new OutputFolder(directory, PUBLIC_KEY, MEMBER);
+        PublicKey key = secrets.validators().getFirst();
+        Optional<MemberLine> member = memberOf(key);
+        file.addPod(number, secrets.podEntries(number));
+        writePublicFiles(folder, key, member);
+
+        out.println(
+                "Added the key of pod " + number + " to " + file.path() + ". Apply that file before the pod starts.");
+        out.println();
+        folder.describe().forEach(line -> out.println("  " + line));
+    }
+
+    private static void writePublicFiles(OutputFolder folder, PublicKey key, Optional<MemberLine> member) {
+        folder.write(PUBLIC_KEY, ValidatorKeyText.of(key) + "\n", "the public key");
+        member.ifPresent(line -> folder.write(MEMBER, line + "\n", "your member line, which is public"));
+    }
+
+    private void createInstallation(InstallationSecrets secrets, PrintWriter out) {
         OutputFolder folder =
                 new OutputFolder(directory, NetworkFolder.SECRETS, NetworkFolder.VALUES, PUBLIC_KEY, MEMBER);
-        InstallationSecrets secrets = new InstallationSecrets(1, new SecureRandom());
         PublicKey key = secrets.validators().getFirst();
         Optional<MemberLine> member = memberOf(key);
         String name = "key-" + key.toHex().substring(0, NAME_DIGITS);
@@ -70,10 +111,8 @@ final class ValidatorKeyCommand implements Callable<Integer> {
                 "# Values for the Helm chart. Add the genesis.\nproduction: true\n"
                         + member.map(ValidatorKeyCommand::values).orElse("") + secrets.values(name),
                 "values for the chart");
-        folder.write(PUBLIC_KEY, ValidatorKeyText.of(key) + "\n", "the public key");
-        member.ifPresent(line -> folder.write(MEMBER, line + "\n", "your member line, which is public"));
+        writePublicFiles(folder, key, member);
 
-        PrintWriter out = Objects.requireNonNull(spec).commandLine().getOut();
         out.println(member.map(line -> "Created the key of the member " + line.name() + ".")
                 .orElse("Created a validator's key. The genesis document must list it as " + key.toHex() + "."));
         out.println();
@@ -88,8 +127,6 @@ final class ValidatorKeyCommand implements Callable<Integer> {
             out.println("Send this public key to the organisation that runs ./rensa genesis --validator-key:");
             out.println("  " + ValidatorKeyText.of(key));
         }
-        out.flush();
-        return 0;
     }
 
     private Optional<MemberLine> memberOf(PublicKey key) {

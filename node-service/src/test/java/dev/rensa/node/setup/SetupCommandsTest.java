@@ -90,6 +90,7 @@ class SetupCommandsTest {
         "genesis --name Club --member a=ONE --validator-key TWO, leave --validator-key",
         "validator-key --name Bank, lower case",
         "validator-key --name bank --address 0.0.0.0:7400, can dial",
+        "validator-key --pod 4, need each other",
         "validator-key --address a:1, needs --name"
     })
     void shouldNameTheMistakeOfAMemberAndWriteNothing(String command, String cause) {
@@ -208,6 +209,29 @@ class SetupCommandsTest {
         assertThat(run("validator-key", "--directory", path("bank")))
                 .as("a key is never replaced")
                 .isEqualTo(1);
+    }
+
+    @Test
+    void shouldAddTheKeyOfAFurtherPodToAnInstallation() throws IOException {
+        run("genesis", "--name", "ours");
+        Path secrets = directory.resolve("network/secrets.yaml");
+        String before = Files.readString(secrets);
+
+        assertThat(run("validator-key", "--pod=4", "--secrets=" + secrets, "--directory", path("archive")))
+                .isZero();
+
+        String after = Files.readString(secrets);
+        assertThat(after).startsWith(before).contains("\n  node-4.key: ", "\n  node-4.admin-key: ");
+        PublicKey added = publicKey(KEY.matcher(after).results().toList().getLast());
+        assertThat(directory.resolve("archive/public-key.txt")).hasContent(ValidatorKeyText.of(added));
+        assertThat(directory.resolve("archive/secrets.yaml")).doesNotExist();
+        for (String wrong : List.of("network/secrets.yaml", "network/values.yaml", "missing.yaml")) {
+            assertThat(run("validator-key", "--pod=4", "--secrets=" + path(wrong), "--directory", path("other")))
+                    .as(wrong)
+                    .isEqualTo(1);
+        }
+        assertThat(secrets).hasContent(after);
+        assertThat(directory.resolve("other")).doesNotExist();
     }
 
     @Test

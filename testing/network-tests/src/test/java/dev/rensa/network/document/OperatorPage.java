@@ -39,19 +39,13 @@ public enum OperatorPage {
         }
     }
 
-    /** Runs that block in a folder, and returns its output. The block must succeed. */
+    /** Runs that block in a folder, and returns its output. The block must succeed. kubectl's context stays as it is. */
     public String run(Path folder, String words) {
-        return run(ROOT, folder, words);
-    }
-
-    /** The same with the script of another checkout. The current context of kubectl stays as it is. */
-    public String run(Path checkout, Path folder, String words) {
         String commands = block(words)
                 .replaceAll("kubectl|\\./rensa job \\S+", "$0 --namespace rensa")
-                .replace("./rensa ", "\"$CHECKOUT/rensa\" ");
+                .replace("./rensa ", "\"$ROOT/rensa\" ");
         RensaScript.Outcome outcome = RensaScript.at(Path.of("/usr/bin/env"))
                 .with("ROOT", ROOT)
-                .with("CHECKOUT", checkout)
                 .with("FOLDER", folder)
                 .run("bash", "-ec", "PATH=$PATH:$(\"$ROOT/rensa\" chart tools)\ncd \"$FOLDER\"\n" + commands);
         assertThat(outcome.succeeded()).as("%s%s", commands, outcome.output()).isTrue();

@@ -84,7 +84,7 @@ final class ProductionRelease {
                 "--heartbeat=10",
                 "--rules=" + (PruningNodes.RULES - 1));
         shortenCheckpointInterval();
-        PRODUCTION.run(checkout, folder.path(), "validator-key");
+        PRODUCTION.run(folder.path(), "validator-key");
         PRODUCTION.run(folder.path(), "allowedKeys");
         writeValues();
         writeSecrets();
