@@ -47,6 +47,7 @@ Usage: ./rensa test [WHAT] [options]
   CLASS[#METHOD]              one class or one test
   cluster                     the chart, on the cluster that KUBECONFIG names; see CONTRIBUTING.md
   upgrade                     replace validators and wallets of earlier releases one by one, under load
+  aged                        the tests of released data, with a clock that is 400 days ahead
   native                      build the native programs, and play the demo and other stories on them
 
 Options; all others go to Maven, after changed only in the form -o or -DNAME=VALUE:

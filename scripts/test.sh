@@ -12,7 +12,7 @@ test_command() {
             for argument in "$@"; do
                 case $argument in
                     -*) ;;
-                    changed | all | rest | ci | long | images | checks | cluster | native | upgrade | *Test | *IT | *'#'*) fail "Name the tests before the options: ./rensa test $argument …" ;;
+                    changed | all | rest | ci | long | images | checks | cluster | native | upgrade | aged | *Test | *IT | *'#'*) fail "Name the tests before the options: ./rensa test $argument …" ;;
                 esac
             done
             ;;
@@ -29,6 +29,7 @@ test_command() {
         ci) test_tier ci "$TEST_CI_PERCENT" "$@" ;;
         long) test_tier long 100 "$@" ;;
         images) test_tools_install -Dcontainers=true "$@" && test_named ImagesIT -Dcontainers=true "$@" ;;
+        aged) test_aged "$@" ;;
         checks) test_checks "$@" ;;
         *) test_named "$what" "$@" ;;
     esac
@@ -54,6 +55,15 @@ test_tier() {
     test_prepare
     test_tools_install "$@"
     test_run "$percent" -Dunchecked "-Pbenchmarks,$what" verify "$(test_exclusions "$what")" "$@"
+}
+
+# The samples of released data keep ageing, and their points expire. These tests show today what would fail next year.
+test_aged() {
+    [ "$(uname -s)" = Linux ] || fail "These tests need Linux."
+    command -v faketime >/dev/null || test_tools_offer faketime || fail "These tests need faketime."
+    test_prepare
+    test_run 100 -Dunchecked -pl testing/network-tests -am verify -Dtest=none '-Dit.test=Released*IT' \
+        -Dclock.daysAhead=400 "-Dclock.library=$(faketime -m now printenv LD_PRELOAD)" "$@"
 }
 
 test_prepare() {
@@ -86,7 +96,7 @@ test_has_no_tag() {
 # options change, so classes of an unchecked build would pass unseen.
 test_checked() {
     if command -v shellcheck >/dev/null; then
-        (cd "$root" && shellcheck rensa cli/src/main/bin/rensa site/build benchmarks/kubernetes-start \
+        (cd "$root" && shellcheck rensa cli/src/main/bin/rensa site/build testing/benchmarks/kubernetes-start \
             scripts/*.sh .ci/*.sh .ci/{run,lint,release,cluster,kind,quick-start,native,rehearsal}) \
             || fail "The scripts have the faults above."
     else

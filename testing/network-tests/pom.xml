@@ -57,6 +57,32 @@
     </build>
 
     <profiles>
+        <!-- For ./rensa test aged. libfaketime moves the clock of the tests, and of the services that they start. -->
+        <profile>
+            <id>clock-ahead</id>
+            <activation>
+                <property>
+                    <name>clock.daysAhead</name>
+                </property>
+            </activation>
+            <build>
+                <plugins>
+                    <plugin>
+                        <artifactId>maven-failsafe-plugin</artifactId>
+                        <configuration>
+                            <environmentVariables>
+                                <LD_PRELOAD>${clock.library}</LD_PRELOAD>
+                                <FAKETIME>+${clock.daysAhead}d</FAKETIME>
+                                <!-- The JVM's timed waits need the real monotonic clock. -->
+                                <FAKETIME_DONT_FAKE_MONOTONIC>1</FAKETIME_DONT_FAKE_MONOTONIC>
+                                <FAKETIME_FORCE_MONOTONIC_FIX>0</FAKETIME_FORCE_MONOTONIC_FIX>
+                                <NO_FAKE_STAT>1</NO_FAKE_STAT>
+                            </environmentVariables>
+                        </configuration>
+                    </plugin>
+                </plugins>
+            </build>
+        </profile>
         <!-- These dependencies add nothing to the class path. They make Maven package the services before the tests start
              them. With -Dservices.built the tests do not wait for those of the services. -->
         <profile>

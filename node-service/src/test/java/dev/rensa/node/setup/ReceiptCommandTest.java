@@ -111,7 +111,7 @@ class ReceiptCommandTest {
 
     @Test
     void shouldSayWhyAValidatorHasNotSigned() throws IOException {
-        Path released = Path.of("../testing/network-tests/src/test/resources/released/a892541d");
+        Path released = Path.of("../testing/network-tests/src/test/resources/released/0.2");
         Genesis network = GenesisDocument.parse(Files.readString(released.resolve("genesis.json")));
 
         assertThat(verify(network, Files.readAllBytes(released.resolve("receipt-epoch-1.json"))))

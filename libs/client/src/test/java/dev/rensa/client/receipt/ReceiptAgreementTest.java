@@ -50,7 +50,7 @@ class ReceiptAgreementTest {
 
     private static final Path ROOT = Path.of(System.getProperty("rensa.root"));
     private static final String VECTORS = "libs/protocol/src/test/resources/vectors/";
-    private static final String RELEASED = "testing/network-tests/src/test/resources/released/a892541d/";
+    private static final String RELEASED = "testing/network-tests/src/test/resources/released/0.2/";
     private static final List<PrivateKey> KEYS = IntStream.range(0, 5)
             .mapToObj(i -> PrivateKey.of(Sha256.hash(new byte[] {(byte) i})))
             .toList();

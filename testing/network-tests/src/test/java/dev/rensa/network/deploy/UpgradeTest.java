@@ -85,7 +85,7 @@ class UpgradeTest {
     @Test
     void shouldInstallTheSameWithTheValuesOfTheReleasedChart() throws IOException {
         Path released =
-                KubeTools.ROOT.resolve("testing/network-tests/src/test/resources/released/4eac4c9/chart-values.yaml");
+                KubeTools.ROOT.resolve("testing/network-tests/src/test/resources/released/0.1/chart-values.yaml");
         Files.copy(released, newer.resolve("values.yaml"), StandardCopyOption.REPLACE_EXISTING);
 
         List<Manifest> upgraded = Scenario.DEFAULT.renderFrom(newer);

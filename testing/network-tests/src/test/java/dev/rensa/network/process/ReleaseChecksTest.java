@@ -19,7 +19,7 @@ class ReleaseChecksTest {
         RensaScript.Outcome outcome = release("");
 
         assertThat(outcome.output().lines().filter(line -> line.startsWith("ran ")))
-                .hasSize(9)
+                .hasSize(10)
                 .doesNotHaveDuplicates();
         assertThat(outcome.output()).containsPattern("cluster +FAILED").containsPattern("rehearsal +passed");
         assertThat(outcome.exitCode()).isEqualTo(1);

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Changes the released document of the wallet in one place. A place without a leading slash is in its schemas. */
 class ApiBreaksTest {
 
-    private static final ReleasedData RELEASED = new ReleasedData("a892541d");
+    private static final ReleasedData RELEASED = new ReleasedData("0.2");
 
     @ParameterizedTest
     @ValueSource(strings = {"node", "wallet", "explorer"})

@@ -67,7 +67,7 @@ class MixedReplicasIT {
     @Test
     void shouldPayOnceThroughTheConversionAndARollbackFromTheBackup() throws IOException {
         Path checkout = checkout("released.last.checkout");
-        ReleasedData data = new ReleasedData("41891b9b");
+        ReleasedData data = new ReleasedData("0.6");
         try (PostgresServer converted = PostgresServer.durable();
                 PostgresServer empty = PostgresServer.durable();
                 LocalNetwork network = data.validators(home, ReleasedShop.NODE);
@@ -106,7 +106,7 @@ class MixedReplicasIT {
     @Test
     void shouldFailNoSaleDuringARollingUpdate() throws IOException, InterruptedException {
         Path checkout = checkout("released.last.checkout");
-        ReleasedData data = new ReleasedData("41891b9b");
+        ReleasedData data = new ReleasedData("0.6");
         try (PostgresServer postgres = PostgresServer.durable();
                 LocalNetwork network = data.validators(home, ReleasedShop.NODE)) {
             Map<String, String> shared = settingsFor(postgres);

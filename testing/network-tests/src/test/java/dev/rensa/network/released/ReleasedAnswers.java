@@ -66,9 +66,16 @@ final class ReleasedAnswers {
             for (int i = 0; i < was.size(); i++) {
                 assertKept(call, place + "/" + i, was.get(i), is.path(newer + i));
             }
-        } else if (isLasting(place)) {
+        } else if (isLasting(place) && !isCorrectedEarning(place, was, is)) {
             softly.assertThat(is).as("%s %s", call, place).isEqualTo(was);
         }
+    }
+
+    /** The statements of release 0.7 called an earning {@code issue}. */
+    private static boolean isCorrectedEarning(String place, JsonNode was, JsonNode is) {
+        return place.matches("/rows/\\d+/shownAs")
+                && was.asText().equals("issue")
+                && is.asText().equals("earning");
     }
 
     private static boolean isLasting(String place) {

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The café of release 0.3 gives the same answers, switches to rules 3 under load, and refunds an earlier sale. */
 class ReleasedAssetsIT {
 
-    private static final ReleasedData RELEASED = new ReleasedData("105ee3c9");
+    private static final ReleasedData RELEASED = new ReleasedData("0.3");
     private static final Duration BOUND = Duration.ofMinutes(2);
     private static final ObjectMapper JSON = new ObjectMapper();
 

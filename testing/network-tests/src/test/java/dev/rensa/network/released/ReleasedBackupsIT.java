@@ -30,7 +30,7 @@ class ReleasedBackupsIT {
     Path home;
 
     @ParameterizedTest
-    @ValueSource(strings = {"79968f20", "41891b9b"})
+    @ValueSource(strings = {"0.5", "0.6", "0.7"})
     void shouldRestoreLedgerAndWalletAndGoOn(ReleasedData released) throws IOException {
         released.extract("chain-backup.tar.xz", home);
         String backup = home.resolve("chain-backup").toString();

@@ -1,6 +1,7 @@
 package dev.rensa.network.released;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.rensa.client.RensaWallet;
@@ -20,6 +21,8 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.io.TempDir;
@@ -39,7 +42,7 @@ class ReleasedDataIT {
     Path home;
 
     @ParameterizedTest
-    @ValueSource(strings = "4eac4c9")
+    @ValueSource(strings = "0.1")
     void shouldGoOnWithTheDataDirectories(ReleasedData released) throws IOException {
         extractSingleNode(released);
         JsonNode expected = released.expected();
@@ -50,6 +53,7 @@ class ReleasedDataIT {
             explorer.start();
             explorer.awaitReady();
 
+            assertClock(network.nodes().getFirst());
             assertNode(network.nodes().getFirst(), expected.path("node"));
             assertWallet(wallet, expected);
             awaitIndex(explorer, expected.at("/explorer/height").asLong());
@@ -60,7 +64,7 @@ class ReleasedDataIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = "41891b9b")
+    @ValueSource(strings = "0.6")
     void shouldNeitherConvertTheDatabaseForABackupNorRestoreAnAmbiguousFolder(ReleasedData released)
             throws IOException {
         released.extract(home);
@@ -88,7 +92,7 @@ class ReleasedDataIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = "4eac4c9")
+    @ValueSource(strings = "0.1")
     void shouldRestoreTheWalletBackup(ReleasedData released) throws IOException {
         extractSingleNode(released);
         JsonNode expected = released.expected();
@@ -104,7 +108,7 @@ class ReleasedDataIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = "4eac4c9")
+    @ValueSource(strings = "0.1")
     void shouldExportAndImportTheSameChain(ReleasedData released) throws IOException {
         released.extract(home);
         Path chain = Files.write(home.resolve("released.rensa"), released.bytes("chain.rensa"));
@@ -122,7 +126,7 @@ class ReleasedDataIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = "a892541d")
+    @ValueSource(strings = "0.2")
     void shouldKeepTheApisOfAQuorumNetworkAndSwitchItsRules(ReleasedData released) throws IOException {
         JsonNode expected = released.expected();
         try (LocalNetwork network = released.validators(home);
@@ -152,7 +156,7 @@ class ReleasedDataIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"a892541d, receipt-epoch-0.json", "a892541d, receipt-epoch-1.json"})
+    @CsvSource({"0.2, receipt-epoch-0.json", "0.2, receipt-epoch-1.json"})
     void shouldVerifyAReceipt(ReleasedData released, String file) throws IOException {
         Path receipt = Files.write(home.resolve(file), released.bytes(file));
         Path genesis = Files.write(home.resolve("genesis.json"), released.bytes("genesis.json"));
@@ -213,6 +217,14 @@ class ReleasedDataIT {
         wallet.start();
         network.start(1);
         wallet.awaitReady();
+    }
+
+    /** {@code ./rensa test aged} would prove nothing if the services had the real time. Files keep the real time. */
+    private void assertClock(LocalNode node) throws IOException {
+        Instant real =
+                Files.getLastModifiedTime(Files.createTempFile(home, "now", "")).toInstant();
+        assertThat(Instant.ofEpochMilli(node.client().status().timeMillis()))
+                .isCloseTo(real.plus(Duration.ofDays(Long.getLong("clock.daysAhead", 0))), within(1, ChronoUnit.DAYS));
     }
 
     private static void assertNode(LocalNode node, JsonNode expected) {

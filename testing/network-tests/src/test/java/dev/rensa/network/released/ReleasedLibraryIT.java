@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("long")
 class ReleasedLibraryIT {
 
-    private static final ReleasedData RELEASED = new ReleasedData("41891b9b");
+    private static final ReleasedData RELEASED = new ReleasedData("0.6");
     private static final Path ROOT = Path.of(System.getProperty("rensa.root"));
 
     @Test

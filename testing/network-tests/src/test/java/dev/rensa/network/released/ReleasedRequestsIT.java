@@ -26,7 +26,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ReleasedRequestsIT {
 
     @ParameterizedTest
-    @CsvSource({"79968f20, 82e8251b-2d17-41dd-892d-218667d45161, 8", "41891b9b, b2e5b218-d6ff-4d18-8cb3-64a472e87622, 7"
+    @CsvSource({
+        "0.5, 82e8251b-2d17-41dd-892d-218667d45161, 8",
+        "0.6, b2e5b218-d6ff-4d18-8cb3-64a472e87622, 7",
+        "0.7, e336a3b2-faa2-483b-bd5e-a4aa6c8c46e5, 8"
     })
     void shouldPayNoRequestOfTheReleaseAgain(
             ReleasedData released, String depositKey, long depositHeight, @TempDir Path home)

@@ -37,9 +37,9 @@ class ReleasedSalesIT {
         }
     }
 
-    /** Releases 0.5 and 0.6 wrote the same shop again. */
+    /** Releases 0.5 to 0.7 wrote the same shop again. */
     @ParameterizedTest
-    @ValueSource(strings = {"12932791", "79968f20", "41891b9b"})
+    @ValueSource(strings = {"0.4", "0.5", "0.6", "0.7"})
     void shouldVerifyItsReceipts(ReleasedData released) throws IOException {
         ReceiptVerifier verifier = ReceiptVerifier.of(released.text("genesis.json"));
 

@@ -18,7 +18,7 @@ import java.util.Map;
  */
 final class ReleasedShop implements AutoCloseable {
 
-    static final ReleasedData DATA = new ReleasedData("12932791");
+    static final ReleasedData DATA = new ReleasedData("0.4");
     static final Duration BOUND = Duration.ofMinutes(2);
 
     /** The clock of this network was moved ahead. */
@@ -32,7 +32,7 @@ final class ReleasedShop implements AutoCloseable {
         this(DATA, wallet);
     }
 
-    /** The data of releases 0.5 and 0.6 begins with the same sales. */
+    /** The data of releases 0.5 to 0.7 begins with the same sales. */
     ReleasedShop(ReleasedData data, LocalWallet wallet) throws IOException {
         expected = data.expected();
         admin = client(wallet, "adminKey");

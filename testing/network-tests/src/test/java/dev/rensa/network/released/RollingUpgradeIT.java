@@ -26,7 +26,7 @@ class RollingUpgradeIT {
     @Test
     void shouldLoseNoPaymentWhileProgramsAndRulesChange(@TempDir Path home) throws IOException {
         Path checkout = ReleasedCheckout.namedBy("released.quorum.checkout", "./rensa test cluster");
-        ReleasedData released = new ReleasedData("a892541d");
+        ReleasedData released = new ReleasedData("0.2");
         try (LocalNetwork network = released.validators(home);
                 LocalWallet wallet = new LocalWallet(network, "wallet", Map.of())) {
             List<LocalNode> nodes = network.nodes();
