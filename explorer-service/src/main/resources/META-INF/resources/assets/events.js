@@ -1,5 +1,6 @@
 // One stream of events a page. It comes back by itself with the id of the last event; where it is lost, the page says so.
 import { addressOf, strict } from "./place.js";
+import { signInAgain } from "./session.js";
 import { timeoutSignal } from "./timeout.js";
 
 const silentMillis = 20000;
@@ -58,7 +59,10 @@ async function doubt() {
     return;
   }
   try {
-    await fetch(addressOf("api/index"), { headers: strict, cache: "no-store", signal: timeoutSignal(retryMillis) });
+    const answer = await fetch(addressOf("api/index"), { headers: strict, cache: "no-store", signal: timeoutSignal(retryMillis) });
+    if (answer.status === 401) {
+      signInAgain();
+    }
     heardMillis = Date.now();
   } catch {
     show(true);

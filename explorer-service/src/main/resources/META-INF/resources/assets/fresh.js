@@ -1,6 +1,7 @@
 // Fetches the page again when something happened and lays what is new into its live parts.
 import { on } from "./events.js";
 import { morph } from "./morph.js";
+import { signInAgain } from "./session.js";
 
 // A block's events come close together; one fetch shows them all.
 const gatherMillis = 250;
@@ -33,7 +34,12 @@ async function read(answer) {
 }
 
 async function fetchPage() {
-  const answer = await fetch(location.href, { headers: { Accept: "text/html", [versionHeader]: known.version }, cache: "no-store" });
+  // oauth2-proxy answers 401 instead of a redirect if a call accepts JSON.
+  const headers = { Accept: "text/html, application/json", [versionHeader]: known.version };
+  const answer = await fetch(location.href, { headers, cache: "no-store" });
+  if (answer.status === 401) {
+    signInAgain();
+  }
   const page = new DOMParser().parseFromString(await read(answer), "text/html");
   if (!answer.ok) {
     return;

@@ -4,8 +4,10 @@ import { offerCopies } from "./copy.js";
 import { keepFresh } from "./fresh.js";
 import { showOwnNames } from "./names.js";
 import { offerSuggestions } from "./search.js";
+import { showSession } from "./session.js";
 import { offerThemes } from "./theme.js";
 
+showSession();
 offerThemes();
 offerCopies();
 offerSuggestions();

@@ -95,6 +95,8 @@ public interface ExplorerConfig {
     /** Address of the wallet as browsers reach it. The menu links to it. */
     Optional<URI> walletUrl();
 
+    SignIn signIn();
+
     /**
      * Number of transactions whose history on each node is kept, 0 to 1,000,000. Each takes about 1 KiB with three
      * nodes. 0 disables transaction events from nodes.
@@ -128,4 +130,14 @@ public interface ExplorerConfig {
     /** How long a node's answer may take. */
     @WithDefault("5s")
     Duration answerTimeout();
+
+    /** The oauth2-proxy at which people sign in. */
+    interface SignIn {
+
+        /** Host at which people sign in through oauth2-proxy, with its port unless that is 443. */
+        Optional<String> host();
+
+        /** The provider's {@code end_session_endpoint}, to which the page leads after a sign-out. */
+        Optional<String> signOutUrl();
+    }
 }

@@ -1,5 +1,6 @@
 package dev.rensa.explorer.app;
 
+import dev.rensa.service.origin.SignInProxy;
 import dev.rensa.service.setting.SettingChecks;
 import io.smallrye.config.SmallRyeConfigBuilder;
 import io.smallrye.config.SmallRyeConfigBuilderCustomizer;
@@ -14,6 +15,7 @@ public final class ExplorerConfigChecks implements SmallRyeConfigBuilderCustomiz
     }
 
     private static void check(ExplorerConfig config, SettingChecks checks) {
+        new SignInProxy(config.signIn().host(), config.signIn().signOutUrl()).check(checks);
         // A lease must outlast the normal pauses of the process.
         checks.atLeast("lease", config.lease(), Duration.ofSeconds(2));
         checks.inRange("passports", config.passports(), 0, 1_000_000);

@@ -1,5 +1,6 @@
 package dev.rensa.explorer.app;
 
+import dev.rensa.service.origin.SignInProxy;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.rensa.explorer.api.AdminSettings;
 import dev.rensa.explorer.api.WalletLink;
@@ -147,6 +148,12 @@ class ExplorerWiring {
     @Singleton
     SampleTraffic traffic(NodeDirectory directory, ChainQueries queries) {
         return new SampleTraffic(directory, () -> queries.cursor().map(IndexCursor::genesis), new Random());
+    }
+
+    @Produces
+    @Singleton
+    SignInProxy signInProxy(ExplorerConfig config) {
+        return new SignInProxy(config.signIn().host(), config.signIn().signOutUrl());
     }
 
     @Produces

@@ -1,5 +1,6 @@
 package dev.rensa.explorer.web;
 
+import dev.rensa.service.origin.SignInProxy;
 import dev.rensa.explorer.api.WalletLink;
 import dev.rensa.explorer.api.query.AddressNames;
 import dev.rensa.explorer.api.query.ChainReader;
@@ -37,6 +38,7 @@ class PageRenderer {
     private final NetworkReader network;
     private final AddressNames names;
     private final WalletLink wallet;
+    private final SignInProxy signIn;
     private final LedgerTime clock;
 
     PageRenderer(
@@ -46,6 +48,7 @@ class PageRenderer {
             NetworkReader network,
             AddressNames names,
             WalletLink wallet,
+            SignInProxy signIn,
             LedgerTime clock) {
         this.clock = clock;
         this.chain = chain;
@@ -54,6 +57,7 @@ class PageRenderer {
         this.network = network;
         this.names = names;
         this.wallet = wallet;
+        this.signIn = signIn;
     }
 
     static void addMessages(@Observes EngineBuilder engine) {
@@ -99,6 +103,7 @@ class PageRenderer {
                 NetworkActivity.of(network.nodes()),
                 SampleNames.translated(names.now(), preferences.language()),
                 wallet.url().map(URI::toString).orElse(null),
+                signIn.signOutLink(reader.origin()),
                 clock.hasAssets(),
                 reader.aheadMillis(),
                 clock.nowMillis(),

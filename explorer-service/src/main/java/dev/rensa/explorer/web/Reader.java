@@ -1,5 +1,6 @@
 package dev.rensa.explorer.web;
 
+import dev.rensa.service.origin.RequestOrigin;
 import dev.rensa.service.page.PagePreferences;
 import io.vertx.core.http.HttpServerRequest;
 
@@ -9,14 +10,14 @@ import io.vertx.core.http.HttpServerRequest;
  * @param here path and query of the page
  * @param aheadMillis how far a lab has moved the ledger's clock
  */
-record Reader(PagePreferences preferences, String here, long aheadMillis) {
+record Reader(PagePreferences preferences, String here, RequestOrigin origin, long aheadMillis) {
 
     static Reader of(HttpServerRequest request) {
-        return new Reader(PagePreferences.of(request), request.uri(), 0);
+        return new Reader(PagePreferences.of(request), request.uri(), RequestOrigin.of(request), 0);
     }
 
     Reader ahead(long millis) {
-        return new Reader(preferences, here, millis);
+        return new Reader(preferences, here, origin, millis);
     }
 
     Ages ages() {

@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param standstill why no block becomes final although one should; absent if all is well
  * @param names public names by address
  * @param wallet address of the wallet; absent if none is configured
+ * @param signOut link that ends the session; empty if the reader has not signed in
  * @param assets whether the network's rules have assets
  * @param aheadMillis how far a lab has moved the ledger's clock
  * @param ledgerMillis the time of the ledger
@@ -38,6 +39,7 @@ public record Shell(
         NetworkActivity activity,
         Map<String, String> names,
         @Nullable String wallet,
+        String signOut,
         boolean assets,
         long aheadMillis,
         long ledgerMillis,

@@ -13,7 +13,7 @@ class HouseRulesTest extends PackageRules {
                 Map.ofEntries(
                         Map.entry("request", Set.of("http", "description")),
                         Map.entry("http", Set.of("limit", "tls", "listen", "loop")),
-                        Map.entry("origin", Set.of("http")),
+                        Map.entry("origin", Set.of("http", "setting")),
                         Map.entry("books", Set.of("http")),
                         Map.entry("description", Set.of("http")),
                         Map.entry("batch", Set.of()),

@@ -1,5 +1,6 @@
 package dev.rensa.wallet.app;
 
+import dev.rensa.service.origin.SignInProxy;
 import dev.rensa.protocol.text.HeaderKey;
 import dev.rensa.wallet.access.ApiKeyStore;
 import dev.rensa.wallet.access.AuditLog;
@@ -68,6 +69,12 @@ class AccessWiring {
                 tokens,
                 config.requestsPerSecond(),
                 config.unknownPerSecond());
+    }
+
+    @Produces
+    @Singleton
+    SignInProxy signInProxy(WalletConfig config) {
+        return new SignInProxy(config.signIn().host(), config.signIn().signOutUrl());
     }
 
     @Produces

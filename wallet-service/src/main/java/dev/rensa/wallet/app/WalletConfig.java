@@ -116,6 +116,8 @@ public interface WalletConfig {
 
     Access access();
 
+    SignIn signIn();
+
     Postgresql postgresql();
 
     /** The database for multiple replicas. The default is one SQLite file in the data directory. */
@@ -244,5 +246,15 @@ public interface WalletConfig {
         /** Time after which a key that another replica made or revoked is known here, at least 1 s. */
         @WithDefault("5s")
         Duration refreshInterval();
+    }
+
+    /** The oauth2-proxy at which people sign in. */
+    interface SignIn {
+
+        /** Host at which people sign in through oauth2-proxy, with its port unless that is 443. */
+        Optional<String> host();
+
+        /** The provider's {@code end_session_endpoint}, to which the page leads after a sign-out. */
+        Optional<String> signOutUrl();
     }
 }

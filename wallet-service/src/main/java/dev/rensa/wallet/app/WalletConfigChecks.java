@@ -1,5 +1,6 @@
 package dev.rensa.wallet.app;
 
+import dev.rensa.service.origin.SignInProxy;
 import dev.rensa.service.setting.SettingChecks;
 import dev.rensa.wallet.webhook.Retries;
 import io.smallrye.config.SmallRyeConfigBuilder;
@@ -15,9 +16,12 @@ public final class WalletConfigChecks implements SmallRyeConfigBuilderCustomizer
     @Override
     public void configBuilder(SmallRyeConfigBuilder builder) {
         builder.withValidator(SettingChecks.of(WalletConfig.class, WalletConfigChecks::check));
+        // Further issuers do not inherit this setting from application.properties.
+        builder.withDefaultValue("quarkus.oidc.*.roles.role-claim-path", "groups");
     }
 
     private static void check(WalletConfig config, SettingChecks checks) {
+        new SignInProxy(config.signIn().host(), config.signIn().signOutUrl()).check(checks);
         checks.require(
                 "public-url",
                 config.publicUrl().stream().allMatch(url -> url.matches(PUBLIC_URL)),

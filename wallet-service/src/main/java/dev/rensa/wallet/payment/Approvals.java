@@ -1,5 +1,6 @@
 package dev.rensa.wallet.payment;
 
+import dev.rensa.wallet.access.Actor;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.service.http.ProblemException;
 import dev.rensa.wallet.access.AuditLog;
@@ -79,7 +80,7 @@ public final class Approvals {
     public Approval approve(
             String id, String actor, boolean unpaid, boolean knowsAssets, Function<Approval, PreparedTransfer> reader) {
         Approval requested = get(id);
-        if (actor.equals(requested.requestedBy())) {
+        if (Actor.isSame(actor, requested.requestedBy())) {
             throw new ProblemException(
                     WalletProblem.SAME_PERSON, "you cannot approve your own transfer: another person must approve it");
         }
@@ -116,7 +117,7 @@ public final class Approvals {
     /** Refuses the actor's own request. */
     public Approval withdraw(String id, String actor) {
         Approval requested = get(id);
-        if (!actor.equals(requested.requestedBy())) {
+        if (!Actor.isSame(actor, requested.requestedBy())) {
             throw new ProblemException(
                     WalletProblem.OTHER_PERSON,
                     "only the requester can withdraw a transfer; an approver can refuse it");

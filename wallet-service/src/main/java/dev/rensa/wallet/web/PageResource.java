@@ -1,5 +1,7 @@
 package dev.rensa.wallet.web;
 
+import dev.rensa.service.origin.RequestOrigin;
+import dev.rensa.service.origin.SignInProxy;
 import dev.rensa.service.page.Messages;
 import dev.rensa.service.page.PagePreferences;
 import dev.rensa.wallet.api.caller.AccessSettings;
@@ -30,8 +32,10 @@ public class PageResource {
     static final Messages MESSAGES = new Messages(PageResource.class);
 
     private final String explorerUrl;
+    private final SignInProxy signIn;
 
-    PageResource(@ConfigProperty(name = "rensa.wallet.explorer-url") Optional<String> explorerUrl) {
+    PageResource(@ConfigProperty(name = "rensa.wallet.explorer-url") Optional<String> explorerUrl, SignInProxy signIn) {
+        this.signIn = signIn;
         this.explorerUrl = explorerUrl.orElse("");
     }
 
@@ -41,9 +45,10 @@ public class PageResource {
     @Operation(hidden = true)
     @RecoveryNeeds({})
     public Response page(HttpServerRequest request) {
+        String signOut = signIn.signOutLink(RequestOrigin.of(request));
         return render(
                 request,
-                (lang, theme, texts) -> Templates.wallet(lang, theme, AccessSettings.KEY_HEADER, explorerUrl, texts));
+                (lang, theme, texts) -> Templates.wallet(lang, theme, AccessSettings.KEY_HEADER, explorerUrl, signOut, texts));
     }
 
     @GET
@@ -104,10 +109,11 @@ public class PageResource {
          *
          * @param keyHeader header in which the script sends an API key
          * @param explorerUrl base of links to the explorer; empty if there is none
+         * @param signOut link that ends the session; empty if the reader has not signed in
          * @param texts for the script
          */
         static native TemplateInstance wallet(
-                String lang, String theme, String keyHeader, String explorerUrl, Map<String, String> texts);
+                String lang, String theme, String keyHeader, String explorerUrl, String signOut, Map<String, String> texts);
 
         static native TemplateInstance till(String lang, String theme, String keyHeader, Map<String, String> texts);
 

@@ -1,4 +1,5 @@
 // The wallet's public API. The key lives in this tab's session storage alone and travels in a header alone.
+import { isSignedIn } from "../session.js";
 import { timeoutSignal } from "../timeout.js";
 import { say } from "./dom.js";
 import { grouped } from "./money.js";
@@ -49,7 +50,7 @@ export class NoAnswer extends Error {
   }
 }
 
-let keyOfPage = () => sessionStorage.getItem(KEY);
+let keyOfPage = () => (isSignedIn ? null : sessionStorage.getItem(KEY));
 
 export function apiKey() {
   return keyOfPage();
@@ -181,6 +182,10 @@ export function explain(element, failure) {
   if (failure.document?.availableMon !== undefined) {
     const { neededMon, availableMon } = failure.document;
     element.textContent = say("coinsShort", grouped(neededMon), grouped(availableMon));
+    return;
+  }
+  if (isSignedIn && failure.status === 401) {
+    element.textContent = say(failure.code ? "signInRefused" : "noticeSession");
     return;
   }
   const own = failure instanceof NoAnswer ? say("noAnswer") : asSentence(failure.message);

@@ -1,4 +1,5 @@
 // Payments that need a second person's approval.
+import { identityOf, nameOfActor } from "./actor.js";
 import { explain, get, post, query } from "./api.js";
 import { asRequested, fillOperations, sizesOf, summaryOf } from "./asset/operations.js";
 import { announce, ask, copy, fillList, once, say, setText, setTime } from "./dom.js";
@@ -62,8 +63,9 @@ function fillItem(item, approval) {
   setText(item.fee, feeOf(transfer));
   item.memoRow.hidden = !transfer.memo;
   setText(item.memo, transfer.memo ?? "");
-  const own = approval.requestedBy === status().caller;
-  setText(item.by, own ? say("you") : approval.requestedBy);
+  const own = identityOf(approval.requestedBy) === identityOf(status().caller);
+  setText(item.by, own ? say("you") : nameOfActor(approval.requestedBy));
+  item.by.title = approval.requestedBy;
   setTime(item.time, approval.createdAtMillis);
   const approved = approval.state === "approved";
   item.stuck.hidden = !approved;

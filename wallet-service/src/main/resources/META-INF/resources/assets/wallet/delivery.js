@@ -5,19 +5,27 @@
 // 2. The retry is refused, for example by a locked vault. That says nothing about the first attempt, so the view stays.
 // 3. If the wallet refuses the request itself, the person may change it. The changed request has the same key, so the
 //    wallet accepts at most one of the two.
+import { isSignedIn } from "../session.js";
+import { identityOf } from "./actor.js";
 import { explain, freshName, NoAnswer } from "./api.js";
 import { endsRequest, isTaken, refusesContent } from "./certainty.js";
 import { announce, once, say, setText, timeText } from "./dom.js";
+import { status } from "./network.js";
+
+/** Several people may sign in to one tab. Each of them finds only their own requests and keys. */
+function own(place) {
+  return isSignedIn ? `${identityOf(status().caller)} ${place}` : place;
+}
 
 /** The idempotency key of a form or a button. It stays the same, also across a reload, until `dropKey`. */
 export function keyOf(place) {
-  const key = sessionStorage.getItem(`${place}.key`) ?? freshName();
-  sessionStorage.setItem(`${place}.key`, key);
+  const key = sessionStorage.getItem(own(`${place}.key`)) ?? freshName();
+  sessionStorage.setItem(own(`${place}.key`), key);
   return key;
 }
 
 export function dropKey(place) {
-  sessionStorage.removeItem(`${place}.key`);
+  sessionStorage.removeItem(own(`${place}.key`));
 }
 
 /**
@@ -28,8 +36,9 @@ export function dropKey(place) {
  * @param steps `send(request, headers)` calls the API, `describe(request)` fills the notice, and `done(answer)` leads on
  */
 export function deliveryOf(parts, place, { send, describe, done }) {
-  const kept = () => JSON.parse(sessionStorage.getItem(place));
-  const keep = (request) => (request ? sessionStorage.setItem(place, JSON.stringify(request)) : sessionStorage.removeItem(place));
+  const item = own(place);
+  const kept = () => JSON.parse(sessionStorage.getItem(item));
+  const keep = (request) => (request ? sessionStorage.setItem(item, JSON.stringify(request)) : sessionStorage.removeItem(item));
   const showUnfinished = () => {
     parts.unfinished.hidden = !kept();
     parts.form.hidden = Boolean(kept());

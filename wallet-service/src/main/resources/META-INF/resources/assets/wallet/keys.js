@@ -1,4 +1,5 @@
 // API keys: who may call, and what each may do.
+import { nameOfActor } from "./actor.js";
 import { call, explain, get, keepKey, post } from "./api.js";
 import { announce, ask, copy, fillList, once, say, setOptional, setText, timeText } from "./dom.js";
 import { titlesOf } from "./names.js";
@@ -71,10 +72,10 @@ function showKeys(parts, keys, refresh) {
   fillList(parts.list, newest, (key) => key.id, make, (item, key) => {
     setText(item.name, key.name);
     setText(item.role, say(ROLES[key.role]));
-    setText(item.made, say("keyMade", timeText(key.createdAtMillis), key.createdBy));
+    setText(item.made, say("keyMade", timeText(key.createdAtMillis), nameOfActor(key.createdBy)));
     setOptional(item.scope, key.scope);
     const revoked = key.revokedAtMillis !== undefined;
-    setOptional(item.revoked, revoked ? say("keyRevoked", timeText(key.revokedAtMillis), key.revokedBy) : "");
+    setOptional(item.revoked, revoked ? say("keyRevoked", timeText(key.revokedAtMillis), nameOfActor(key.revokedBy)) : "");
     item.revoke.hidden = revoked;
     item.role.className = `chip ${revoked ? "bad" : "good"}`;
   });

@@ -25,6 +25,7 @@ import { payoutReportView } from "./payouts.js";
 import { receiveView } from "./receive.js";
 import { receivedView } from "./received.js";
 import { sendView } from "./send.js";
+import { isSignedIn, showSession, signInAgain } from "../session.js";
 import { settingsView } from "./settings.js";
 import { statementView } from "./statement.js";
 import { offerThemes } from "../theme.js";
@@ -108,7 +109,7 @@ async function route() {
     content.replaceChildren(copy("view-loading").root);
   }
   const next = await viewOf(pattern, make).catch((failure) =>
-    failure instanceof Problem && failure.status === 401 ? keyView(failure, route) : problemView(failure),
+    failure instanceof Problem && failure.status === 401 ? strangerView(failure) : problemView(failure),
   );
   if (visit === visits) {
     enter(next);
@@ -128,7 +129,7 @@ async function viewOf(pattern, make) {
       throw failure;
     }
     navigation.hidden = true;
-    document.getElementById("with-key").hidden = false;
+    document.getElementById("with-key").hidden = isSignedIn;
     return narrowRoleView();
   }
   await Promise.all([loadFrame(), loadNames()]);
@@ -146,7 +147,7 @@ function enter(next) {
   getSelection().removeAllRanges();
   const heading = next.root.querySelector("h1");
   document.title = heading ? `${heading.textContent.trim()} · ${title}` : title;
-  if (visits > 1) {
+  if (heading && visits > 1) {
     heading.tabIndex = -1;
     heading.focus();
     scrollTo(0, 0);
@@ -171,6 +172,18 @@ async function stepOut() {
   return location.hash === shown;
 }
 
+/** Only the wallet's own refusals have a code. Another sign-in would not help with those, and would never end. */
+function strangerView(failure) {
+  if (!isSignedIn) {
+    return keyView(failure, route);
+  }
+  if (failure.code) {
+    return { ...problemView(failure), refresh: route, poll: route };
+  }
+  signInAgain();
+  return { root: copy("view-loading").root };
+}
+
 function problemView(failure) {
   const parts = copy("view-problem");
   explain(parts.problem, failure);
@@ -192,6 +205,7 @@ async function loadFrame() {
 function showStatus() {
   const { network, ready, limited } = status();
   document.getElementById("notice-silent").hidden = true;
+  document.getElementById("notice-session").hidden = true;
   showNotices(status());
   const tip = height();
   setText(
@@ -219,7 +233,7 @@ async function keepFresh() {
     // Events come in bursts, and one round handles a whole burst.
     await pause(BURST_MILLIS);
     woken = new Promise((resolve) => (wake = resolve));
-    if (document.visibilityState === "visible" && view?.refresh) {
+    if (document.visibilityState === "visible" && view && (view.refresh || isSignedIn)) {
       const begun = Date.now();
       await refresh(view);
       // A busy wallet has events all the time. The page then works at most half of the time.
@@ -250,7 +264,7 @@ async function refresh(current) {
     }
     if (needsReload(statusAtReload, status())) {
       reloadsDue = Math.max(0, reloadsDue - 1);
-      await Promise.all([loadFrame(), current.refresh()]);
+      await Promise.all([loadFrame(), current.refresh?.()]);
     } else {
       await current.poll?.();
     }
@@ -258,7 +272,12 @@ async function refresh(current) {
     reloadsDue = RELOADS_PER_CHANGE;
     document.getElementById("notice-silent").hidden = !(failure instanceof NoAnswer);
     if (failure instanceof Problem && failure.status === 401) {
-      route();
+      // A reload would lose recovery words, or a secret that is shown once.
+      const waits = isSignedIn && Boolean(current.mayLeave || document.querySelector("dialog[open]"));
+      document.getElementById("notice-session").hidden = !waits;
+      if (!waits) {
+        route();
+      }
     }
   }
 }
@@ -281,6 +300,7 @@ document.getElementById("forget-key").addEventListener("click", () => {
   announce(say("keyForgotten"));
   route();
 });
+showSession();
 offerThemes();
 linkToExplorer(document.getElementById("explorer"), "/");
 addEventListener("hashchange", route);

@@ -1,4 +1,6 @@
 // The last known status of the wallet and its network, shared by all views.
+import { isSignedIn, signInAgain } from "../session.js";
+import { identityOf } from "./actor.js";
 import { get } from "./api.js";
 
 let known = null;
@@ -21,7 +23,13 @@ export function status() {
 }
 
 export async function loadStatus() {
-  known = await get("/status");
+  const loaded = await get("/status");
+  if (isSignedIn && known && identityOf(known.caller) !== identityOf(loaded.caller)) {
+    // Another person has signed in in another tab, and must not get this person's forms.
+    signInAgain();
+  } else {
+    known = loaded;
+  }
 }
 
 export function height() {

@@ -1,4 +1,5 @@
 // A wallet's names, accounts and limits.
+import { isSignedIn } from "../session.js";
 import { call, DISTINCT_NAME, get, post, query } from "./api.js";
 import { LIMITS, assetLimitsOf } from "./asset/limits.js";
 import { announce, ask, copy, fillList, say, setOptional, setShort, setText } from "./dom.js";
@@ -57,11 +58,11 @@ async function offerPolicy(parts, path, first) {
   });
 }
 
-/** Only administrators can list keys. Other callers cannot change limits, so they need no warning. */
+/** Only administrators can list keys. Other callers cannot change limits, so they need no warning. People have no keys. */
 async function hasOtherApprover() {
   const approves = (key) =>
     ["approver", "admin"].includes(key.role) && !key.revokedAtMillis && `key:${key.name}` !== status().caller;
-  return get("/keys").then(({ keys }) => keys.some(approves), () => true);
+  return isSignedIn || get("/keys").then(({ keys }) => keys.some(approves), () => true);
 }
 
 /** Does the work of a form when it is sent, and says so; false as its result means that the reader changed their mind. */

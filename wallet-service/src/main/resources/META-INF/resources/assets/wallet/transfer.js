@@ -1,4 +1,5 @@
 // One payment: how far it is, what it is, and the log that tells how it came there.
+import { nameOfActor } from "./actor.js";
 import { call, explain, explainReason, get, post, saveAnswer } from "./api.js";
 import { asRequested, fillOperations, fullMemoFacts, memoOf, sizesOf } from "./asset/operations.js";
 import { announce, ask, clockText, copy, fillList, once, say, setText, setTime, timeText } from "./dom.js";
@@ -69,7 +70,7 @@ function showTransfer(parts, transfer) {
     setTime(item.time, event.atMillis, false);
     setText(item.state, stateName(event.state));
     setText(item.what, say(explanationOf(event, transfer.history[transfer.history.indexOf(event) - 1])));
-    setText(item.cause, event.actor && event.actor !== "wallet" ? `${event.cause} (${event.actor})` : event.cause);
+    setText(item.cause, event.actor && event.actor !== "wallet" ? `${event.cause} (${nameOfActor(event.actor)})` : event.cause);
   });
 }
 

@@ -246,6 +246,61 @@ public class GuardedAccessTest {
                 "role-missing");
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "\"realm_access\":{\"roles\":[\"admin\"]}",
+                "\"resource_access\":{\"rensa-wallet\":{\"roles\":[\"admin\"]}}",
+                "\"groups\":[],\"realm_access\":{\"roles\":[\"admin\"]}",
+                "\"roles\":[\"admin\"],\"scope\":\"admin\""
+            })
+    void shouldTakeRolesFromNoOtherClaim(String claims) {
+        problem(bearer(issuer.tokenWith("eve", claims)).get("/wallets"), 403, "role-missing");
+    }
+
+    @Test
+    void shouldNameAPersonWhoApprovesOrRequestsAndKnowThemUnderAnotherName() {
+        Rounds.await().until(() -> admin().get("/status").path("ready"));
+        String payment = "{\"recipient\":\"" + RECIPIENT + "\",\"amount\":2}";
+        String policy = "/wallets/faucet/policy";
+        admin().contentType(ContentType.JSON).body("{\"approvalAbove\":1}").put(policy).then().statusCode(200);
+        try {
+            String approval = post(signedIn("1", "ann"), "/wallets/faucet/transfers", payment)
+                    .body("requestedBy", equalTo("token:1 (ann)"))
+                    .extract()
+                    .path("id");
+            String approve = "/approvals/" + approval + "/approve";
+
+            problem(signedIn("1", "bob").post(approve), 403, "same-person");
+            problem(bearer(issuer.tokenWith("1", "\"groups\":[\"admin\"]")).post(approve), 403, "same-person");
+            signedIn("1", "山田\\n(花子)")
+                    .post("/approvals/" + approval + "/withdraw")
+                    .then()
+                    .body("decidedBy", equalTo("token:1 (山田?(花子))"));
+        } finally {
+            admin().contentType(ContentType.JSON).body("{}").put(policy).then().statusCode(200);
+        }
+    }
+
+    @Test
+    void shouldOfferSignOutOnlyAtTheHostForPeople() {
+        String link = "href=\"/oauth2/sign_out?rd=https%3A%2F%2Flogin.example%2Flogout\"";
+
+        assertThat(signedIn("1", "ann").get("/").asString()).contains(link);
+        assertThat(given().get("/").asString()).doesNotContain("sign_out");
+    }
+
+    @Test
+    void shouldLetNoForeignPageReadWithASession() {
+        problem(signedIn("1", "ann").header("Origin", "https://shop.example").get("/wallets"), 403, "foreign-origin");
+    }
+
+    /** A call as oauth2-proxy forwards it. */
+    private RequestSpecification signedIn(String subject, String name) {
+        String claims = "\"groups\":[\"admin\"],\"preferred_username\":\"%s\"".formatted(name);
+        return bearer(issuer.tokenWith(subject, claims)).header("Host", GuardedSettings.SIGN_IN_HOST);
+    }
+
     @Test
     void shouldTakeATokenForAnEnrollerButNotForATill() {
         Instant later = Instant.now().plusSeconds(300);
@@ -336,8 +391,10 @@ public class GuardedAccessTest {
         var file = HttpRequest.newBuilder(base.resolve("/assets/wallet/main.js"));
         clocks.stopRates();
 
+        var signedIn = file.copy().header("Authorization", "Bearer not-yet-verified");
+
         var answers = IntStream.range(0, 140)
-                .mapToObj(i -> CLIENT.sendAsync(file.build(), HttpResponse.BodyHandlers.discarding()))
+                .mapToObj(i -> CLIENT.sendAsync((i % 2 == 0 ? file : signedIn).build(), HttpResponse.BodyHandlers.discarding()))
                 .toList();
 
         assertThat(answers).extracting(answer -> answer.join().statusCode()).containsOnly(200);

@@ -1,5 +1,6 @@
 package dev.rensa.wallet.api.caller;
 
+import dev.rensa.service.origin.SignInProxy;
 import dev.rensa.service.http.HttpProblem;
 import dev.rensa.service.http.MethodGuard;
 import dev.rensa.service.http.ProblemException;
@@ -41,6 +42,7 @@ class AccessGuard {
     private final AccessSettings settings;
     private final KeyRing ring;
     private final BrowserGuard browsers;
+    private final SignInProxy signIn;
 
     /** A token counts as anonymous until it is verified. */
     private final KnownTokens tokens = new KnownTokens();
@@ -50,7 +52,8 @@ class AccessGuard {
 
     private final RateLimiter addresses;
 
-    AccessGuard(AccessSettings settings, KeyRing ring, RateClock clock, CrossOrigins pages) {
+    AccessGuard(AccessSettings settings, KeyRing ring, RateClock clock, CrossOrigins pages, SignInProxy signIn) {
+        this.signIn = signIn;
         this.pages = pages;
         this.settings = settings;
         this.ring = ring;
@@ -83,6 +86,12 @@ class AccessGuard {
                     HttpProblem.FOREIGN_ORIGIN,
                     "this wallet has no API key yet, so a wildcard in quarkus.http.cors.origins does not open it: "
                             + "create a key, or name this origin exactly"));
+        }
+        if (signIn.serves(origin) && origin.isOfForeignPage()) {
+            // The browser adds the session's cookie by itself, so the permissions of CORS do not apply here.
+            return Optional.of(new ProblemException(
+                    HttpProblem.FOREIGN_ORIGIN,
+                    "a web page of another origin cannot use a person's session: call the wallet's host for programs"));
         }
         return browsers.refusal(pages.admit(origin), MethodGuard.reads(request));
     }
@@ -123,7 +132,8 @@ class AccessGuard {
             // A browser sends one without the key before each call.
             return addresses.take("preflight:" + group, settings.requestsPerSecond());
         }
-        if (secret.isEmpty() && Credentials.token(request).isEmpty() && isFileOfAPage(request)) {
+        // The proxy for sign-in adds a token, which nothing verifies for a file.
+        if (secret.isEmpty() && isFileOfAPage(request)) {
             return addresses.take("files:" + group, FILES_PER_CALL * settings.unknownPerSecond());
         }
         // A request with an invalid key is anonymous, even if it has a token.

@@ -1,5 +1,9 @@
 package dev.rensa.wallet.api.caller;
 
+import org.eclipse.microprofile.jwt.JsonWebToken;
+import dev.rensa.wallet.access.Actor;
+import dev.rensa.service.origin.RequestOrigin;
+import dev.rensa.service.origin.SignInProxy;
 import dev.rensa.wallet.access.ApiKey;
 import dev.rensa.wallet.access.Role;
 import dev.rensa.wallet.access.WalletScope;
@@ -17,7 +21,6 @@ import java.util.function.BooleanSupplier;
 public class Caller {
 
     static final String KEY = "key:";
-    static final String TOKEN = "token:";
     static final String LOCAL = "local";
 
     /**
@@ -40,8 +43,10 @@ public class Caller {
     private final CurrentVertxRequest request;
     private final CurrentIdentityAssociation identity;
     private final Clock clock;
+    private final SignInProxy signIn;
 
-    Caller(CurrentVertxRequest request, CurrentIdentityAssociation identity, Clock clock) {
+    Caller(CurrentVertxRequest request, CurrentIdentityAssociation identity, Clock clock, SignInProxy signIn) {
+        this.signIn = signIn;
         this.request = request;
         this.identity = identity;
         this.clock = clock;
@@ -90,13 +95,24 @@ public class Caller {
         return identity.getIdentity().hasRole(role.code());
     }
 
-    /** {@code key:NAME}, {@code token:SUBJECT}, or {@code local} where no key is needed. */
+    /**
+     * {@code key:NAME}, {@code token:SUBJECT}, {@code token:SUBJECT (NAME)} for a person who has signed in, or
+     * {@code local} where no key is needed. Compare actors with {@link Actor#isSame}.
+     */
     public String actor() {
         SecurityIdentity caller = identity.getIdentity();
         String name = caller.getPrincipal() == null ? "" : caller.getPrincipal().getName();
         String known = caller.getAttribute(ATTRIBUTE);
         // An issuer can use any subject. Characters that the log cannot store are replaced.
-        String actor = known == null ? TOKEN + name.replace('\0', '?') : known;
+        String actor = known == null ? withPersonsName(Actor.TOKEN + name.replace('\0', '?'), caller) : known;
         return actor.length() > MAX_LENGTH ? actor.substring(0, MAX_LENGTH) : actor;
+    }
+
+    private String withPersonsName(String actor, SecurityIdentity caller) {
+        return caller.getPrincipal() instanceof JsonWebToken token
+                        && token.getClaim("preferred_username") instanceof String name
+                        && signIn.serves(RequestOrigin.of(request.getCurrent().request()))
+                ? Actor.named(actor, name)
+                : actor;
     }
 }

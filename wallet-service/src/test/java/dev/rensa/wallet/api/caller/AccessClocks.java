@@ -1,5 +1,6 @@
 package dev.rensa.wallet.api.caller;
 
+import dev.rensa.service.origin.SignInProxy;
 import dev.rensa.wallet.fixture.TestClock;
 import io.quarkus.security.identity.CurrentIdentityAssociation;
 import io.quarkus.test.Mock;
@@ -57,7 +58,7 @@ public final class AccessClocks {
     @Produces
     @Mock
     @Singleton
-    Caller caller(CurrentVertxRequest request, CurrentIdentityAssociation identity) {
-        return new Caller(request, identity, sessions);
+    Caller caller(CurrentVertxRequest request, CurrentIdentityAssociation identity, SignInProxy signIn) {
+        return new Caller(request, identity, sessions, signIn);
     }
 }
