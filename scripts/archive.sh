@@ -7,7 +7,7 @@ ARCHIVE_SOURCE_COMMANDS='install images native kind minikube publish test fuzz b
 ARCHIVE_CONTENT=(rensa scripts LICENSE README.md README.ja.md CHANGELOG.md SECURITY.md docs
     compose.yaml helm/rensa k8s/{base,overlays/{kind,minikube},local-values.yaml,maintenance.yaml}
     examples/{README.md,{cafe,rest-assured}/{pom.xml,src},python/{orders.py,pay.py,python-client.yaml,verify_receipt.py}}
-    examples/postgresql/{patroni.yml,cloudnative-pg.yaml}
+    examples/postgresql/{patroni.yml,cloudnative-pg.yaml} examples/sign-in
     examples/typescript/{package.json,package-lock.json,pay.ts,tsconfig.json})
 # A service that was started in its folder has left its data there.
 ARCHIVE_PROGRAMS=({node,wallet,explorer}-service/target/quarkus-app/{quarkus-run.jar,app,lib,quarkus} cli/target/rensa-cli/{rensa,lib})

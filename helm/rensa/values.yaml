@@ -407,6 +407,47 @@ httpRoute:
     # -- Host of the nodes' API
     node: ""
 
+signIn:
+  # -- Whether people sign in to the pages of wallet and explorer at your OpenID Connect provider (docs/operate/sign-in.md)
+  enabled: false
+  # -- URL of the provider, as in the claim `iss`
+  issuer: ""
+  # -- The provider's `end_session_endpoint`
+  signOutUrl: ""
+  # -- ID of the client at the provider
+  clientId: rensa
+  # -- Secret with `client-secret` and `cookie-secret`
+  existingSecret: ""
+  # -- Secret with `ca.crt`, if the provider's certificate is from a private authority
+  authoritySecret: ""
+  # -- Claim of the ID token that lists a person's roles
+  rolesClaim: groups
+  hosts:
+    # -- Host at which people open the wallet, with HTTPS. `ingress` and `httpRoute` add a route for it
+    wallet: ""
+    # -- The same for the explorer
+    explorer: ""
+  groups:
+    # -- Entries of that claim that admit a person to the wallet
+    wallet: [reader, spender, approver, admin, enroller]
+    # -- The same for the explorer
+    explorer: [reader, spender, approver, admin]
+  # -- Egress rules with which proxies and wallet reach the provider. By default they may call any address at the issuer's port
+  providerEgress: []
+  # -- Image of oauth2-proxy, with its tag or digest
+  proxyImage: quay.io/oauth2-proxy/oauth2-proxy:v7.15.6
+  # -- Number of replicas of each proxy
+  replicas: 2
+  # -- Resources of a proxy
+  resources:
+    requests:
+      cpu: 10m
+      memory: 32Mi
+    limits:
+      memory: 128Mi
+  # -- Further variables of oauth2-proxy, such as `OAUTH2_PROXY_SCOPE`
+  extraEnv: []
+
 monitoring:
   serviceMonitor:
     # -- Whether to create a ServiceMonitor, if the cluster supports it

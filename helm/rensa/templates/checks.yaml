@@ -62,7 +62,7 @@
 {{- if and $v.lab.enabled $v.explorer.enabled (gt (int $v.explorer.replicas) 1) }}
 {{- fail "lab.enabled=true needs explorer.replicas=1, because replicas do not share the state of the lab." }}
 {{- end }}
-{{- $explorerHost := or (and $v.ingress.enabled $v.ingress.hosts.explorer) (and $v.httpRoute.enabled $v.httpRoute.hosts.explorer) }}
+{{- $explorerHost := or (and $v.ingress.enabled $v.ingress.hosts.explorer) (and $v.httpRoute.enabled $v.httpRoute.hosts.explorer) (include "rensa.signIn.host" (dict "root" . "component" "explorer")) }}
 {{- if and $v.lab.enabled $v.explorer.enabled (or $explorerHost $v.networkPolicy.explorerClients) (not $v.explorer.admin.existingSecret) }}
 {{- fail "lab.enabled=true lets everyone who reaches the explorer split the network, so the explorer needs a key: create a Secret (kubectl create secret generic NAME --from-literal=admin-key=$(openssl rand -hex 32)) and name it in explorer.admin.existingSecret." }}
 {{- end }}
@@ -82,14 +82,14 @@
 {{- fail "wallet.postgresql.enabled is true: all replicas need the same master secret. Name its Secret in wallet.masterSecret.existingSecret." }}
 {{- end }}
 {{- $tokens := include "rensa.override" (list $ "wallet" "quarkus.oidc.tenant-enabled") | fromJson }}
-{{- $hasTokens := and $tokens (ne (get $tokens "value") "false") }}
+{{- $hasTokens := or (and $tokens (ne (get $tokens "value") "false")) (include "rensa.signIn.host" (dict "root" . "component" "wallet")) }}
 {{- if and $v.wallet.enabled $v.networkPolicy.walletClients (not $v.wallet.admin.existingSecret) (not $hasTokens) }}
 {{- fail "networkPolicy.walletClients is set, but a wallet without a key refuses all these clients: create a Secret (kubectl create secret generic NAME --from-literal=admin-key=$(openssl rand -hex 32)) and name it in wallet.admin.existingSecret, or configure tokens (quarkus.oidc.… in wallet.config)." }}
 {{- end }}
 {{- range $kind := list "ingress" "httpRoute" }}
 {{- $entry := index $v $kind }}
 {{- if $entry.enabled }}
-{{- if not (or $entry.hosts.explorer $entry.hosts.wallet $entry.hosts.node) }}
+{{- if not (or $entry.hosts.explorer $entry.hosts.wallet $entry.hosts.node ($v.signIn).enabled) }}
 {{- fail (printf "%s.enabled is true, but there is no host: set %s.hosts.explorer, .wallet or .node." $kind $kind) }}
 {{- end }}
 {{- $hosts := values $entry.hosts | compact }}

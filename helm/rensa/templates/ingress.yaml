@@ -1,9 +1,10 @@
-{{- $ports := dict "explorer" 8070 "wallet" 8090 "node" 8080 }}
+{{- $ports := dict "explorer" 8070 "wallet" 8090 "node" 8080 "explorer-sign-in" 4180 "wallet-sign-in" 4180 }}
 {{- if .Values.ingress.enabled }}
 {{- /* ingress-nginx has one protocol for all services of an Ingress, so those with TLS get their own. */}}
 {{- $hostsByScheme := dict "http" dict "https" dict }}
-{{- range $component, $host := .Values.ingress.hosts }}
-{{- $scheme := include "rensa.apiScheme" (dict "root" $ "component" $component) }}
+{{- range $component, $host := include "rensa.routedHosts" (list . "ingress") | fromJson }}
+{{- $scheme := "http" }}
+{{- if hasKey $.Values.ingress.hosts $component }}{{ $scheme = include "rensa.apiScheme" (dict "root" $ "component" $component) }}{{ end }}
 {{- if $host }}{{ $_ := set (get $hostsByScheme $scheme) $component $host }}{{ end }}
 {{- end }}
 {{- range $scheme, $hosts := $hostsByScheme }}
@@ -19,6 +20,8 @@ metadata:
     {{- /* ingress-nginx refuses more than 1 MB by default. Without buffering, each service applies its own limits. */}}
     {{- $annotations := dict "nginx.ingress.kubernetes.io/proxy-body-size" "4g" "nginx.ingress.kubernetes.io/proxy-request-buffering" "off" }}
     {{- if eq $scheme "https" }}{{ $_ := set $annotations "nginx.ingress.kubernetes.io/backend-protocol" "HTTPS" }}{{ end }}
+    {{- /* The cookies of a session exceed the default of 4 KB. */}}
+    {{- if or (hasKey $hosts "wallet-sign-in") (hasKey $hosts "explorer-sign-in") }}{{ $_ := set $annotations "nginx.ingress.kubernetes.io/proxy-buffer-size" "32k" }}{{ end }}
     {{- range $key, $value := $.Values.ingress.annotations }}{{ $_ := set $annotations $key $value }}{{ end }}
     {{- toYaml $annotations | nindent 4 }}
 spec:
@@ -50,7 +53,7 @@ spec:
 {{- end }}
 {{- end }}
 {{- if .Values.httpRoute.enabled }}
-{{- range $component, $host := .Values.httpRoute.hosts }}
+{{- range $component, $host := include "rensa.routedHosts" (list . "httpRoute") | fromJson }}
 {{- if $host }}
 ---
 apiVersion: gateway.networking.k8s.io/v1

@@ -136,12 +136,17 @@ spec:
   policyTypes: [Ingress, Egress]
   {{- $clients := index $.Values.networkPolicy (printf "%sClients" $component) }}
   {{- $tested := and (include "rensa.tested" $) (eq $component "wallet") }}
-  {{- if or $clients $tested $.Values.networkPolicy.monitoring }}
+  {{- $signIn := include "rensa.signIn.host" (dict "root" $ "component" $component) }}
+  {{- $proxy := dict "root" $ "component" (printf "%s-sign-in" $component) }}
+  {{- if or $clients $tested $signIn $.Values.networkPolicy.monitoring }}
   ingress:
-    {{- if or $clients $tested }}
+    {{- if or $clients $tested $signIn }}
     - from:
         {{- if $tested }}
         {{- include "rensa.pods" (dict "root" $ "component" "test") | nindent 8 }}
+        {{- end }}
+        {{- if $signIn }}
+        {{- include "rensa.pods" $proxy | nindent 8 }}
         {{- end }}
         {{- with $clients }}
         {{- toYaml . | nindent 8 }}
@@ -162,8 +167,38 @@ spec:
     {{- with $.Values.networkPolicy.walletEgress }}
     {{- toYaml . | nindent 4 }}
     {{- end }}
+    {{- if $signIn }}
+    {{- include "rensa.signIn.providerEgress" $ | nindent 4 }}
+    {{- end }}
     {{- end }}
     {{- include "rensa.dnsEgress" $ | nindent 4 }}
+{{- if $signIn }}
+---
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: {{ include "rensa.fullname" $ }}-{{ $proxy.component }}
+  labels:
+    {{- include "rensa.labels" $proxy | nindent 4 }}
+spec:
+  podSelector:
+    matchLabels:
+      {{- include "rensa.selector" $proxy | nindent 6 }}
+  policyTypes: [Ingress, Egress]
+  ingress:
+    # From any address, because the proxy forwards nothing without a session.
+    - ports:
+        - port: http
+          protocol: TCP
+  egress:
+    - to:
+        {{- include "rensa.pods" (dict "root" $ "component" $component) | nindent 8 }}
+      ports:
+        - port: {{ $port }}
+          protocol: TCP
+    {{- include "rensa.signIn.providerEgress" $ | nindent 4 }}
+    {{- include "rensa.dnsEgress" $ | nindent 4 }}
+{{- end }}
 {{- end }}
 {{- end }}
 {{- end }}

@@ -7,7 +7,8 @@
   "rensa.explorer.data-dir" "/var/lib/rensa/data"
   "rensa.explorer.nodes" "" }}
 {{- include "rensa.nodeSources" (dict "root" . "set" $set "component" "explorer") }}
-{{- with include "rensa.publicUrl" (dict "root" . "component" "wallet") }}{{ $_ := set $set "rensa.explorer.wallet-url" . }}{{ end }}
+{{- with include "rensa.pageUrl" (dict "root" . "component" "wallet") }}{{ $_ := set $set "rensa.explorer.wallet-url" . }}{{ end }}
+{{- include "rensa.signIn.settings" (dict "root" . "set" $set "component" "explorer") }}
 {{- include "rensa.tlsSettings" (dict "set" $set "values" .Values.explorer) }}
 {{- include "rensa.postgresqlSettings" (dict "set" $set "component" "explorer" "values" .Values.explorer) }}
 {{- with .Values.explorer.window }}{{ $_ := set $set "rensa.explorer.window" . }}{{ end }}

@@ -43,6 +43,11 @@ volumeMounts:
   {{- if include "rensa.nodeApiSecret" . }}
   {{- include "rensa.nodeAuthorityMount" . | nindent 2 }}
   {{- end }}
+  {{- if include "rensa.signIn.walletAuthority" . }}
+  - name: rensa-provider
+    mountPath: /etc/rensa/provider
+    readOnly: true
+  {{- end }}
   - name: tmp
     mountPath: /tmp
   {{- with .Values.wallet.extraVolumeMounts }}
@@ -107,6 +112,13 @@ volumes:
   {{- end }}
   {{- if include "rensa.nodeApiSecret" . }}
   {{- include "rensa.nodeAuthorityVolume" . | nindent 2 }}
+  {{- end }}
+  {{- with include "rensa.signIn.walletAuthority" . }}
+  - name: rensa-provider
+    secret:
+      secretName: {{ . }}
+      items:
+        - {key: ca.crt, path: ca.crt}
   {{- end }}
   - name: tmp
     emptyDir:

@@ -10,7 +10,8 @@
 {{- if .Values.wallet.masterSecret.existingSecret }}
 {{- $_ := set $set "rensa.wallet.master-secret-file" "/etc/rensa/secret/master-secret" }}
 {{- end }}
-{{- with include "rensa.publicUrl" (dict "root" . "component" "explorer") }}{{ $_ := set $set "rensa.wallet.explorer-url" . }}{{ end }}
+{{- with include "rensa.pageUrl" (dict "root" . "component" "explorer") }}{{ $_ := set $set "rensa.wallet.explorer-url" . }}{{ end }}
+{{- include "rensa.signIn.settings" (dict "root" . "set" $set "component" "wallet") }}
 {{- include "rensa.tlsSettings" (dict "set" $set "values" .Values.wallet) }}
 {{- include "rensa.postgresqlSettings" (dict "set" $set "component" "wallet" "values" .Values.wallet) }}
 {{- include "rensa.logSettings" (dict "root" . "set" $set) }}
