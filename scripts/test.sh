@@ -87,7 +87,7 @@ test_has_no_tag() {
 test_checked() {
     if command -v shellcheck >/dev/null; then
         (cd "$root" && shellcheck rensa cli/src/main/bin/rensa site/build benchmarks/kubernetes-start \
-            scripts/*.sh .ci/*.sh .ci/{run,lint,release,cluster,kind,quick-start,native,rehearsal}) \
+            scripts/*.sh .ci/*.sh .ci/{run,lint,release,cluster,kind,quick-start,native,rehearsal,sign-in}) \
             || fail "The scripts have the faults above."
     else
         say "The scripts are not checked, because ShellCheck is missing."

@@ -19,7 +19,7 @@ class ReleaseChecksTest {
         RensaScript.Outcome outcome = release("");
 
         assertThat(outcome.output().lines().filter(line -> line.startsWith("ran ")))
-                .hasSize(9)
+                .hasSize(10)
                 .doesNotHaveDuplicates();
         assertThat(outcome.output()).containsPattern("cluster +FAILED").containsPattern("rehearsal +passed");
         assertThat(outcome.exitCode()).isEqualTo(1);
@@ -58,7 +58,7 @@ class ReleaseChecksTest {
     private RensaScript.Outcome release(String parts) throws IOException {
         return ScriptParts.run(home, "", """
                 cd "$home" && mkdir .ci && cp "$root/.ci/release" .ci
-                for script in rensa .ci/{run,lint,quick-start,cluster,native,rehearsal}; do
+                for script in rensa .ci/{run,lint,quick-start,cluster,native,rehearsal,sign-in}; do
                     printf '%s\\n' '#!/bin/sh' 'echo ran "$0" "$@"' '[ "$0" != .ci/cluster ]' >"$script"
                     chmod +x "$script"
                 done
