@@ -421,7 +421,7 @@ signIn:
   # -- Secret with `ca.crt`, if the provider's certificate is from a private authority
   authoritySecret: ""
   # -- Claim of the ID token that lists a person's roles
-  rolesClaim: groups
+  rolesClaim: rensa_roles
   hosts:
     # -- Host at which people open the wallet, with HTTPS. `ingress` and `httpRoute` add a route for it
     wallet: ""

@@ -21,7 +21,9 @@ metadata:
     {{- $annotations := dict "nginx.ingress.kubernetes.io/proxy-body-size" "4g" "nginx.ingress.kubernetes.io/proxy-request-buffering" "off" }}
     {{- if eq $scheme "https" }}{{ $_ := set $annotations "nginx.ingress.kubernetes.io/backend-protocol" "HTTPS" }}{{ end }}
     {{- /* The cookies of a session exceed the default of 4 KB. */}}
-    {{- if or (hasKey $hosts "wallet-sign-in") (hasKey $hosts "explorer-sign-in") }}{{ $_ := set $annotations "nginx.ingress.kubernetes.io/proxy-buffer-size" "32k" }}{{ end }}
+    {{- if or (hasKey $hosts "wallet-sign-in") (hasKey $hosts "explorer-sign-in") }}
+    {{- range list "proxy-buffer-size" "proxy-busy-buffers-size" }}{{ $_ := set $annotations (printf "nginx.ingress.kubernetes.io/%s" .) "32k" }}{{ end }}
+    {{- end }}
     {{- range $key, $value := $.Values.ingress.annotations }}{{ $_ := set $annotations $key $value }}{{ end }}
     {{- toYaml $annotations | nindent 4 }}
 spec:

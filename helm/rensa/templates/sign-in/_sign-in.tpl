@@ -53,10 +53,10 @@
 {{- end }}
 {{- end }}
 
-{{/* Quarkus reads a slash as a step into the claim, unless the name is in quotes. */}}
+{{/* Quarkus reads a slash as a step into the claim, unless the name is in quotes. The proxy reads a dot so. */}}
 {{- define "rensa.signIn.claimPath" -}}
-{{- $claim := .Values.signIn.rolesClaim | default "groups" }}
-{{- contains "/" $claim | ternary (quote $claim) $claim }}
+{{- $claim := .Values.signIn.rolesClaim | default "rensa_roles" }}
+{{- contains "/" $claim | ternary (quote $claim) (replace "." "/" $claim) }}
 {{- end }}
 
 {{/* The Secret with the provider's authority, if the wallet needs it. */}}

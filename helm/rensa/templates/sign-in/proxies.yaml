@@ -60,7 +60,6 @@ spec:
       containers:
         - name: oauth2-proxy
           image: {{ $signIn.proxyImage }}
-          imagePullPolicy: {{ $.Values.image.pullPolicy }}
           args: [--config=/etc/rensa/config/oauth2-proxy.cfg]
           securityContext:
             {{- include "rensa.containerSecurity" $ | nindent 12 }}

@@ -2,7 +2,6 @@ package dev.rensa.cli.command;
 
 import dev.rensa.cli.local.IsolationWarning;
 import dev.rensa.cli.local.NetworkHome;
-import dev.rensa.cli.local.ProcessName;
 import dev.rensa.cli.local.ProcessTable;
 import dev.rensa.cli.session.WalletSession;
 import dev.rensa.cli.status.Status;
@@ -14,7 +13,6 @@ import dev.rensa.client.view.ServiceStatus;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -56,9 +54,8 @@ public final class StatusCommand {
         if (standsStill) {
             throw notReady("The ledger stands still.");
         }
-        if (!processes.failed().isEmpty()) {
-            throw notReady("These processes do not work: "
-                    + processes.failed().stream().map(ProcessName::toString).collect(Collectors.joining(", ")) + ".");
+        if (!processes.walletWorks()) {
+            throw notReady("The wallet is down or not healthy, so it cannot pay.");
         }
     }
 

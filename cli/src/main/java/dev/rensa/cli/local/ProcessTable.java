@@ -34,12 +34,8 @@ public final class ProcessTable {
                 : Optional.empty();
     }
 
-    /**
-     * What the table has shown.
-     *
-     * @param failed the processes that are down or not healthy
-     */
-    public record Summary(boolean anyRuns, List<ProcessName> failed) {}
+    /** What the table has shown. */
+    public record Summary(boolean anyRuns, boolean walletWorks) {}
 
     /** Prints the table. */
     public static Summary print(NetworkHome home, Terminal terminal, boolean walletRefuses) throws IOException {
@@ -50,16 +46,14 @@ public final class ProcessTable {
         }
         NetworkSettings network = home.settings();
         List<String> remarks = new ArrayList<>();
-        List<ProcessName> failed = new ArrayList<>();
+        boolean walletWorks = false;
         boolean anyRuns = false;
         boolean anyIsElsewhere = false;
         for (ProcessName name : network.names()) {
             Optional<RunningProcess> process = RunningProcess.find(home, name);
             boolean isElsewhere = process.isEmpty() && DataLocks.isHeld(home, name);
             boolean isHealthy = (process.isPresent() || isElsewhere) && HealthProbe.passes(network.readiness(name));
-            if (!isHealthy) {
-                failed.add(name);
-            }
+            walletWorks |= isHealthy && name.equals(ProcessName.WALLET);
             String state = process.map(running -> state(running, isHealthy, walletRefuses))
                     .orElseGet(() -> isElsewhere
                             ? "runs elsewhere: an unknown process has locked its data"
@@ -85,7 +79,7 @@ public final class ProcessTable {
             terminal.say("");
             remarks.forEach(remark -> terminal.say("  " + remark));
         }
-        return new Summary(anyRuns, failed);
+        return new Summary(anyRuns, walletWorks);
     }
 
     private static List<String> whyEnded(ProcessName name, NetworkHome home) {

@@ -116,6 +116,9 @@ class SignInIT {
     void shouldShowAColleagueWithoutARoleNothing() {
         Page outsider = browser("en");
         outsider.navigate(company.walletUrl);
+        // With this scope, Keycloak lists the realm role admin in the claim groups.
+        assertThat(outsider.url()).contains("scope=openid");
+        outsider.navigate(outsider.url().replace("scope=openid", "scope=microprofile-jwt+openid"));
 
         enterPassword(outsider, "outsider");
 

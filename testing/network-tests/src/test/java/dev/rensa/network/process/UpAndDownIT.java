@@ -115,14 +115,14 @@ class UpAndDownIT {
     }
 
     @Test
-    void shouldFailTheStatusWhileAProcessIsDown() {
+    void shouldFailTheStatusOnlyWhileTheWalletCannotPay() {
         assertThat(rensa.run(UP).succeeded()).isTrue();
         assertThat(rensa.run("kill", "explorer").succeeded()).isTrue();
 
         var withoutExplorer = rensa.run("status");
 
-        assertThat(withoutExplorer.output()).contains("These processes do not work: explorer.");
-        assertThat(withoutExplorer.exitCode()).isEqualTo(3);
+        assertThat(withoutExplorer.output()).containsPattern("explorer .* is down");
+        assertThat(withoutExplorer.exitCode()).isZero();
         assertThat(rensa.run("down").succeeded()).isTrue();
         assertThat(rensa.run("status").exitCode()).isEqualTo(3);
     }
