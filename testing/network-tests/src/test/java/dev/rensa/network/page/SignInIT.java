@@ -107,7 +107,8 @@ class SignInIT {
                 assertThat(call(stranger, "GET", path, forged)).as(path).isEqualTo("401 {}");
             }
         });
-        assertThat(stranger.navigate(company.wallet.url() + "/wallets").status()).isEqualTo(401);
+        assertThat(stranger.navigate(company.wallet.url() + "/wallets").status())
+                .isEqualTo(401);
         stranger.navigate(company.wallet.url().toString());
         assertThat(stranger.locator("main h1")).hasText("Enter your API key");
     }
@@ -170,7 +171,8 @@ class SignInIT {
                 .containsPattern("\"requestedBy\":\"" + subject + "\\(spender\\)\"")
                 .containsPattern("\"decidedBy\":\"" + subject + "\\(承認者\\)\"");
         assertThat(company.asProgram("GET", "/audit", ""))
-                .containsPattern(subject + "\\(承認者\\)\",\"action\":\"transfer-approved\",[^}]*" + subject + "\\(spender\\)");
+                .containsPattern(
+                        subject + "\\(承認者\\)\",\"action\":\"transfer-approved\",[^}]*" + subject + "\\(spender\\)");
     }
 
     @Test
@@ -256,7 +258,9 @@ class SignInIT {
 
     private Page browser(String language) {
         var context = chromium.browser()
-                .newContext(new Browser.NewContextOptions().setIgnoreHTTPSErrors(true).setLocale(language));
+                .newContext(new Browser.NewContextOptions()
+                        .setIgnoreHTTPSErrors(true)
+                        .setLocale(language));
         context.setDefaultTimeout(Patience.MILLIS);
         context.onWebError(error -> scriptErrors.add(error.error()));
         return context.newPage();
@@ -331,7 +335,8 @@ class SignInIT {
     }
 
     private static Locator button(Page page, String name) {
-        return page.getByRole(AriaRole.BUTTON, new Page.GetByRoleOptions().setName(name).setExact(true));
+        return page.getByRole(
+                AriaRole.BUTTON, new Page.GetByRoleOptions().setName(name).setExact(true));
     }
 
     private static void picture(Page page, String name) {
