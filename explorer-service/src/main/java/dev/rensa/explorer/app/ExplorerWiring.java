@@ -1,6 +1,5 @@
 package dev.rensa.explorer.app;
 
-import dev.rensa.service.origin.SignInProxy;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.rensa.explorer.api.AdminSettings;
 import dev.rensa.explorer.api.WalletLink;
@@ -45,6 +44,7 @@ import dev.rensa.service.database.PoolerCheck;
 import dev.rensa.service.node.HttpEventStream;
 import dev.rensa.service.node.NodeSources;
 import dev.rensa.service.node.NodeTls;
+import dev.rensa.service.origin.SignInProxy;
 import dev.rensa.service.proof.Proofs;
 import dev.rensa.service.proof.TrustAnchor;
 import dev.rensa.service.proof.WorkRule;

@@ -1,6 +1,5 @@
 package dev.rensa.explorer.web;
 
-import dev.rensa.service.origin.SignInProxy;
 import dev.rensa.explorer.api.WalletLink;
 import dev.rensa.explorer.api.query.AddressNames;
 import dev.rensa.explorer.api.query.ChainReader;
@@ -11,6 +10,7 @@ import dev.rensa.explorer.api.query.ValidatorsReader;
 import dev.rensa.protocol.api.Problem;
 import dev.rensa.protocol.genesis.Genesis;
 import dev.rensa.service.http.ProblemException;
+import dev.rensa.service.origin.SignInProxy;
 import dev.rensa.service.page.Messages;
 import dev.rensa.service.page.PagePreferences;
 import io.quarkus.qute.EngineBuilder;

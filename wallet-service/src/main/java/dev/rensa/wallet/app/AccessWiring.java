@@ -1,7 +1,7 @@
 package dev.rensa.wallet.app;
 
-import dev.rensa.service.origin.SignInProxy;
 import dev.rensa.protocol.text.HeaderKey;
+import dev.rensa.service.origin.SignInProxy;
 import dev.rensa.wallet.access.ApiKeyStore;
 import dev.rensa.wallet.access.AuditLog;
 import dev.rensa.wallet.access.KeyExport;

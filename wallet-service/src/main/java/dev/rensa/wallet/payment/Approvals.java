@@ -1,8 +1,8 @@
 package dev.rensa.wallet.payment;
 
-import dev.rensa.wallet.access.Actor;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.service.http.ProblemException;
+import dev.rensa.wallet.access.Actor;
 import dev.rensa.wallet.access.AuditLog;
 import dev.rensa.wallet.asset.AssetChoice;
 import dev.rensa.wallet.node.Nodes;

@@ -48,7 +48,8 @@ public class PageResource {
         String signOut = signIn.signOutLink(RequestOrigin.of(request));
         return render(
                 request,
-                (lang, theme, texts) -> Templates.wallet(lang, theme, AccessSettings.KEY_HEADER, explorerUrl, signOut, texts));
+                (lang, theme, texts) ->
+                        Templates.wallet(lang, theme, AccessSettings.KEY_HEADER, explorerUrl, signOut, texts));
     }
 
     @GET
@@ -113,7 +114,12 @@ public class PageResource {
          * @param texts for the script
          */
         static native TemplateInstance wallet(
-                String lang, String theme, String keyHeader, String explorerUrl, String signOut, Map<String, String> texts);
+                String lang,
+                String theme,
+                String keyHeader,
+                String explorerUrl,
+                String signOut,
+                Map<String, String> texts);
 
         static native TemplateInstance till(String lang, String theme, String keyHeader, Map<String, String> texts);
 

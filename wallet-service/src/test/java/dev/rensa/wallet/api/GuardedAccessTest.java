@@ -263,7 +263,11 @@ public class GuardedAccessTest {
         Rounds.await().until(() -> admin().get("/status").path("ready"));
         String payment = "{\"recipient\":\"" + RECIPIENT + "\",\"amount\":2}";
         String policy = "/wallets/faucet/policy";
-        admin().contentType(ContentType.JSON).body("{\"approvalAbove\":1}").put(policy).then().statusCode(200);
+        admin().contentType(ContentType.JSON)
+                .body("{\"approvalAbove\":1}")
+                .put(policy)
+                .then()
+                .statusCode(200);
         try {
             String approval = post(signedIn("1", "ann"), "/wallets/faucet/transfers", payment)
                     .body("requestedBy", equalTo("token:1 (ann)"))
@@ -394,7 +398,8 @@ public class GuardedAccessTest {
         var signedIn = file.copy().header("Authorization", "Bearer not-yet-verified");
 
         var answers = IntStream.range(0, 140)
-                .mapToObj(i -> CLIENT.sendAsync((i % 2 == 0 ? file : signedIn).build(), HttpResponse.BodyHandlers.discarding()))
+                .mapToObj(i -> CLIENT.sendAsync(
+                        (i % 2 == 0 ? file : signedIn).build(), HttpResponse.BodyHandlers.discarding()))
                 .toList();
 
         assertThat(answers).extracting(answer -> answer.join().statusCode()).containsOnly(200);

@@ -25,7 +25,10 @@ public record SignInProxy(Optional<String> host, Optional<String> providerSignOu
                 "must be a host such as wallet.example, with its port unless that is 443");
         checks.require(
                 "sign-in.sign-out-url",
-                host.isPresent() == providerSignOutUrl.filter(url -> url.matches("https?://\\S+")).isPresent(),
+                host.isPresent()
+                        == providerSignOutUrl
+                                .filter(url -> url.matches("https?://\\S+"))
+                                .isPresent(),
                 "must be the provider's end_session_endpoint, and needs sign-in.host");
     }
 

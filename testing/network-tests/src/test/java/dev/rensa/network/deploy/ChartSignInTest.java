@@ -44,7 +44,9 @@ class ChartSignInTest {
         assertThat(variables).isEqualTo(sample(service + ".env", ofOneMachine));
         assertThat(Scenario.find(objects, "ConfigMap", "rensa-" + service).settings())
                 .containsAllEntriesOf(sample(service + ".properties", ofOneMachine));
-        assertThat(Scenario.find(objects, "ConfigMap", "rensa-sign-in").at("/data/oauth2-proxy.cfg").asText())
+        assertThat(Scenario.find(objects, "ConfigMap", "rensa-sign-in")
+                        .at("/data/oauth2-proxy.cfg")
+                        .asText())
                 .isEqualToIgnoringWhitespace(Files.readString(CHART.resolve("files/oauth2-proxy.cfg")));
     }
 
@@ -53,7 +55,8 @@ class ChartSignInTest {
         List<Manifest> objects = render(FOR_PROGRAMS + ",httpRoute.enabled=true,httpRoute.parentRefs[0].name=g");
 
         assertThat(elements(Scenario.find(objects, "Ingress", "rensa").at("/spec/rules")))
-                .map(rule -> rule.path("host").asText() + " " + rule.at("/http/paths/0/backend/service/name").asText())
+                .map(rule -> rule.path("host").asText() + " "
+                        + rule.at("/http/paths/0/backend/service/name").asText())
                 .containsExactlyInAnyOrder(
                         "pay.example.com rensa-wallet",
                         "wallet.example.com rensa-wallet-sign-in",
@@ -73,9 +76,11 @@ class ChartSignInTest {
         List<Manifest> objects = render("networkPolicy.monitoring=null");
         Manifest ofProxy = Scenario.find(objects, "NetworkPolicy", "rensa-" + service + "-sign-in");
 
-        assertThat(components(Scenario.find(objects, "NetworkPolicy", "rensa-" + service).at("/spec/ingress")))
+        assertThat(components(Scenario.find(objects, "NetworkPolicy", "rensa-" + service)
+                        .at("/spec/ingress")))
                 .containsExactly(service + "-sign-in");
-        assertThat(components(Scenario.find(objects, "NetworkPolicy", "rensa-node").at("/spec/ingress")))
+        assertThat(components(
+                        Scenario.find(objects, "NetworkPolicy", "rensa-node").at("/spec/ingress")))
                 .containsExactly("node", "wallet", "explorer");
         assertThat(ofProxy.at("/spec/podSelector/matchLabels"))
                 .isEqualTo(proxy(objects, service).at("/spec/selector/matchLabels"));
@@ -164,9 +169,11 @@ class ChartSignInTest {
     }
 
     private static Map<String, String> variables(Manifest deployment) {
-        return deployment.containers()
+        return deployment
+                .containers()
                 .flatMap(container -> elements(container.path("env")))
-                .collect(Collectors.toMap(it -> it.path("name").asText(), it -> it.path("value").asText(), (a, _) -> a, HashMap::new));
+                .collect(Collectors.toMap(
+                        it -> it.path("name").asText(), it -> it.path("value").asText(), (a, _) -> a, HashMap::new));
     }
 
     private static Stream<String> components(JsonNode rules) {

@@ -20,10 +20,10 @@ import dev.rensa.protocol.money.Amount;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -59,7 +59,8 @@ final class Company implements AutoCloseable {
     private final HttpClient http;
     private final SignInSample sample;
     private final FundedAccount owner = new FundedAccount(0);
-    private final Genesis genesis = TestGenesis.ofValidators("company", 1, 100, Block.MAX_TRANSACTION_BYTES / 8, List.of(owner));
+    private final Genesis genesis =
+            TestGenesis.ofValidators("company", 1, 100, Block.MAX_TRANSACTION_BYTES / 8, List.of(owner));
     private final LocalNetwork nodes;
     private final List<Process> programs = new ArrayList<>();
     final LocalWallet wallet;
@@ -84,7 +85,8 @@ final class Company implements AutoCloseable {
         ofWallet.put(LocalWallet.ADMIN_KEY_SETTING, ADMIN_KEY);
         ofWallet.putAll(tls.serving(ports.get(3)));
         ofWallet.put("quarkus.oidc.tls.tls-configuration-name", "provider");
-        ofWallet.put("quarkus.tls.provider.trust-store.pem.certs", tls.certificate().toString());
+        ofWallet.put(
+                "quarkus.tls.provider.trust-store.pem.certs", tls.certificate().toString());
         wallet = new LocalWallet(nodes, "wallet", ofWallet);
     }
 
@@ -95,9 +97,12 @@ final class Company implements AutoCloseable {
         await("keycloak", keycloak, issuer);
         wallet.start();
         Files.writeString(directory.resolve("secrets/client-secret"), PASSWORD);
-        Files.writeString(directory.resolve("secrets/cookie-secret"), UUID.randomUUID().toString().replace("-", ""));
+        Files.writeString(
+                directory.resolve("secrets/cookie-secret"),
+                UUID.randomUUID().toString().replace("-", ""));
         // As in the chart, a proxy reaches a service with or without TLS.
-        List<String> upstreams = List.of("https://localhost:" + ports.get(3), explorer.url().toString());
+        List<String> upstreams =
+                List.of("https://localhost:" + ports.get(3), explorer.url().toString());
         for (int i = 0; i < PROXIES.size(); i++) {
             String name = PROXIES.get(i);
             await(name + "-proxy", startProxy(name, upstreams.get(i)), "https://localhost:" + ports.get(i) + "/ready");
@@ -108,7 +113,9 @@ final class Company implements AutoCloseable {
 
     void fund(RensaWallet recipient) {
         var key = Address.parse(recipient.address(), genesis.addressPrefix()).key();
-        nodes.nodes().getFirst().client()
+        nodes.nodes()
+                .getFirst()
+                .client()
                 .submit(List.of(owner.transfer(genesis.networkHash(), key, Amount.ofCoins(100), Amount.ZERO)));
         Patience.until("the coins arrive", () -> recipient.coins().equals(Coins.of(100)));
     }
@@ -129,8 +136,11 @@ final class Company implements AutoCloseable {
         JSON.writeValue(realm.toFile(), realm());
         return run(
                 "keycloak",
-                Map.of("JAVA_HOME", System.getProperty("java.home"),
-                        "JAVA_OPTS", "-Xmx512m -XX:TieredStopAtLevel=1 -XX:+UseSerialGC"),
+                Map.of(
+                        "JAVA_HOME",
+                        System.getProperty("java.home"),
+                        "JAVA_OPTS",
+                        "-Xmx512m -XX:TieredStopAtLevel=1 -XX:+UseSerialGC"),
                 home.resolve("bin/kc.sh").toString(),
                 "start",
                 "--optimized",
@@ -149,24 +159,36 @@ final class Company implements AutoCloseable {
         try (InputStream file = Objects.requireNonNull(Company.class.getResourceAsStream("/rehearsal/realm.json"))) {
             realm = (ObjectNode) JSON.readTree(file);
         }
-        realm.withArray("clients").add(((ObjectNode) JSON.readTree(sample.text("keycloak-client.json"))).put("secret", PASSWORD));
+        realm.withArray("clients")
+                .add(((ObjectNode) JSON.readTree(sample.text("keycloak-client.json"))).put("secret", PASSWORD));
         List<String> ofSpender = new ArrayList<>(List.of("spender"));
         while (ofSpender.size() < OTHER_ROLES) {
             ofSpender.add(UUID.randomUUID().toString());
         }
-        Map<String, List<String>> people = Map.of("spender", ofSpender, "承認者", List.of("approver"), "outsider", List.of());
+        Map<String, List<String>> people =
+                Map.of("spender", ofSpender, "承認者", List.of("approver"), "outsider", List.of());
         realm.withArray("/roles/realm").addObject().put("name", "admin");
         people.forEach((name, roles) -> {
-            roles.forEach(role -> realm.withArray("/roles/client/rensa").addObject().put("name", role));
-            realm.withArray("users").addPOJO(Map.of(
-                    "username", name,
-                    "enabled", true,
-                    "firstName", "Test",
-                    "lastName", "Test",
-                    "email", UUID.randomUUID() + "@example.com",
-                    "credentials", List.of(Map.of("type", "password", "value", PASSWORD)),
-                    "realmRoles", List.of("admin"),
-                    "clientRoles", Map.of("rensa", roles)));
+            roles.forEach(
+                    role -> realm.withArray("/roles/client/rensa").addObject().put("name", role));
+            realm.withArray("users")
+                    .addPOJO(Map.of(
+                            "username",
+                            name,
+                            "enabled",
+                            true,
+                            "firstName",
+                            "Test",
+                            "lastName",
+                            "Test",
+                            "email",
+                            UUID.randomUUID() + "@example.com",
+                            "credentials",
+                            List.of(Map.of("type", "password", "value", PASSWORD)),
+                            "realmRoles",
+                            List.of("admin"),
+                            "clientRoles",
+                            Map.of("rensa", roles)));
         });
         return realm;
     }
@@ -185,7 +207,9 @@ final class Company implements AutoCloseable {
     }
 
     private Process run(String name, Map<String, String> variables, String... command) throws IOException {
-        ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log(name).toFile());
+        ProcessBuilder builder = new ProcessBuilder(command)
+                .redirectErrorStream(true)
+                .redirectOutput(log(name).toFile());
         builder.environment().putAll(variables);
         Process program = builder.start();
         programs.add(program);

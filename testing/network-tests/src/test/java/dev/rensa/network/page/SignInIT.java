@@ -107,7 +107,8 @@ class SignInIT {
                 assertThat(call(stranger, "GET", path, forged)).as(path).isEqualTo("401 {}");
             }
         });
-        assertThat(stranger.navigate(company.wallet.url() + "/wallets").status()).isEqualTo(401);
+        assertThat(stranger.navigate(company.wallet.url() + "/wallets").status())
+                .isEqualTo(401);
         stranger.navigate(company.wallet.url().toString());
         assertThat(stranger.locator("main h1")).hasText("Enter your API key");
     }
@@ -135,7 +136,7 @@ class SignInIT {
                 .hasSizeGreaterThan(2)
                 .allMatch(SignInIT::isProtected);
         Page explorer = spender.context().newPage();
-        explorer.navigate(company.explorerUrl + "/account/" + payee.address());
+        explorer.navigate(company.explorerUrl + "/address/" + payee.address());
         assertThat(explorer.locator("#person")).hasText(SPENDER);
         // The account's page reloads at its first payment, and would lose a listener.
         Page blocks = spender.context().newPage();
@@ -167,7 +168,8 @@ class SignInIT {
                 .containsPattern("\"requestedBy\":\"" + subject + "\\(spender\\)\"")
                 .containsPattern("\"decidedBy\":\"" + subject + "\\(承認者\\)\"");
         assertThat(company.asProgram("GET", "/audit", ""))
-                .containsPattern(subject + "\\(承認者\\)\",\"action\":\"transfer-approved\",[^}]*" + subject + "\\(spender\\)");
+                .containsPattern(
+                        subject + "\\(承認者\\)\",\"action\":\"transfer-approved\",[^}]*" + subject + "\\(spender\\)");
     }
 
     @Test
@@ -253,7 +255,9 @@ class SignInIT {
 
     private Page browser(String language) {
         var context = chromium.browser()
-                .newContext(new Browser.NewContextOptions().setIgnoreHTTPSErrors(true).setLocale(language));
+                .newContext(new Browser.NewContextOptions()
+                        .setIgnoreHTTPSErrors(true)
+                        .setLocale(language));
         context.setDefaultTimeout(Patience.MILLIS);
         context.onWebError(error -> scriptErrors.add(error.error()));
         return context.newPage();
@@ -328,7 +332,8 @@ class SignInIT {
     }
 
     private static Locator button(Page page, String name) {
-        return page.getByRole(AriaRole.BUTTON, new Page.GetByRoleOptions().setName(name).setExact(true));
+        return page.getByRole(
+                AriaRole.BUTTON, new Page.GetByRoleOptions().setName(name).setExact(true));
     }
 
     private static void picture(Page page, String name) {

@@ -1,6 +1,5 @@
 package dev.rensa.wallet.api.caller;
 
-import dev.rensa.service.origin.SignInProxy;
 import dev.rensa.service.http.HttpProblem;
 import dev.rensa.service.http.MethodGuard;
 import dev.rensa.service.http.ProblemException;
@@ -8,6 +7,7 @@ import dev.rensa.service.http.ProblemResponses;
 import dev.rensa.service.origin.BrowserGuard;
 import dev.rensa.service.origin.CrossOrigins;
 import dev.rensa.service.origin.RequestOrigin;
+import dev.rensa.service.origin.SignInProxy;
 import dev.rensa.wallet.access.AddressGroup;
 import dev.rensa.wallet.access.ApiKey;
 import dev.rensa.wallet.access.KeyRing;

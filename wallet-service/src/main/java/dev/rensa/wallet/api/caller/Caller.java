@@ -1,9 +1,8 @@
 package dev.rensa.wallet.api.caller;
 
-import org.eclipse.microprofile.jwt.JsonWebToken;
-import dev.rensa.wallet.access.Actor;
 import dev.rensa.service.origin.RequestOrigin;
 import dev.rensa.service.origin.SignInProxy;
+import dev.rensa.wallet.access.Actor;
 import dev.rensa.wallet.access.ApiKey;
 import dev.rensa.wallet.access.Role;
 import dev.rensa.wallet.access.WalletScope;
@@ -15,6 +14,7 @@ import jakarta.inject.Singleton;
 import java.time.Clock;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import org.eclipse.microprofile.jwt.JsonWebToken;
 
 /** The identity of the current request, as the logs name it. */
 @Singleton
