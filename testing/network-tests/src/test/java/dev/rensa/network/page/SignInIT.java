@@ -139,7 +139,7 @@ class SignInIT {
                 .hasSizeGreaterThan(2)
                 .allMatch(SignInIT::isProtected);
         Page explorer = spender.context().newPage();
-        explorer.navigate(company.explorerUrl + "/account/" + payee.address());
+        explorer.navigate(company.explorerUrl + "/address/" + payee.address());
         assertThat(explorer.locator("#person")).hasText(SPENDER);
         // The account's page reloads at its first payment, and would lose a listener.
         Page blocks = spender.context().newPage();
