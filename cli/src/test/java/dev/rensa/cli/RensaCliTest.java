@@ -268,7 +268,9 @@ class RensaCliTest {
 
     @Test
     void shouldNotDenyAKeyThatTheDatabaseMayHaveLost() {
-        wallet.on("GET /transfers?asset=all&idempotencyKey=k", "{'transfers':[],'mayBePaid':true}");
+        wallet.on(
+                "GET /transfers?asset=all&idempotencyKey=k",
+                "{'transfers':[],'mayBePaid':true,'requests':[{'kind':'approval','id':'a1','state':'refused'}]}");
 
         assertThat(run("history --idempotency-key k").out()).contains("may have been paid");
         assertThat(run("history --idempotency-key k --json").out()).contains("\"mayBePaid\":true");

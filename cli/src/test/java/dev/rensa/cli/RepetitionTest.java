@@ -146,8 +146,10 @@ class RepetitionTest {
         assertThat(run(charge)).isEqualTo(4);
 
         wallet.on("POST /sales", 202, sale.formatted("'earnState':'final','earlierDay':true"));
-        assertThat(run(charge)).as("the repetition on the next day").isZero();
-        assertThat(run(charge)).as("a new purchase with the same number").isEqualTo(1);
+        assertThat(run(charge)).as("the repetition on the next day").isEqualTo(4);
+        assertThat(run(charge.replace("--order 7", "--order 8")))
+                .as("a number that no open run has used")
+                .isEqualTo(1);
     }
 
     private void answer(WalletAnswer answer) {

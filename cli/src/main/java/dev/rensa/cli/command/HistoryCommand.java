@@ -69,7 +69,7 @@ public final class HistoryCommand {
         Function<Where, List<Payment>> read = what -> {
             Page<Payment> first = wallet == null ? session.rensa().payments().sent(what) : wallet.sent(what);
             requests.addAll(KeyedRequest.in(first));
-            mayBePaid.set(first.json().has(MAY_BE_PAID));
+            mayBePaid.set(KeyedRequest.mayBePaid(first));
             return listing.take(first.all());
         };
         List<Payment> sent = filters.state == PaymentState.ORPHANED
@@ -98,9 +98,7 @@ public final class HistoryCommand {
         JsonObject others = JsonObject.EMPTY.with(INCOMPLETE, gap);
         if (mayBePaid.get()) {
             others = others.with(MAY_BE_PAID, true);
-            listing.sayIfEmpty(
-                    "This idempotency key may have been paid: the ledger has payments that the wallet's database"
-                            + " lacks, as after a restore. Do not pay by hand. Repeat the request with this key.");
+            listing.sayIfEmpty("The wallet's database has no payment with this idempotency key.");
         }
         if (!requests.isEmpty()) {
             others = others.with(
@@ -109,6 +107,11 @@ public final class HistoryCommand {
         }
         listing.show(others, "payments", items, table, session.terminal());
         requests.forEach(request -> session.terminal().say(describe(request)));
+        if (mayBePaid.get()) {
+            String warning = "This key may have been paid: the ledger has payments that the wallet's database lacks, as"
+                    + " after a restore. Do not pay by hand. Repeat the request with this key.";
+            session.terminal().say(warning);
+        }
         if (gap != null) {
             String warning = "Received payments up to block " + gap + " may be missing, because the nodes lack old"
                     + " blocks. Add a node with all blocks to rensa.wallet.nodes.";

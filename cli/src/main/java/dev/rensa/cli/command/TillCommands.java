@@ -192,7 +192,18 @@ public final class TillCommands {
     private static void sell(TillOrder request, OrderOptions order, WalletSession session) {
         Terminal terminal = session.terminal();
         ShopSale sale = order.send(request::sendAndWait, " A new attempt needs a new --order.", session);
-        if (sale.isOfEarlierDay() && !session.openRequests().isRepetition()) {
+        if (sale.isOfEarlierDay() && session.openRequests().isRepetition()) {
+            // The run without an outcome may have made that sale, or may have reused its number.
+            throw new CommandFailure(
+                            ExitStatus.OPEN,
+                            "order-of-earlier-day",
+                            "Order " + sale.order() + " was paid on "
+                                    + sale.json().text("day")
+                                    + ". If you are repeating that purchase, it is done. A purchase of a later day is"
+                                    + " not paid, and needs a new --order.")
+                    .with("sale", sale.json());
+        }
+        if (sale.isOfEarlierDay()) {
             throw new CommandFailure(
                             ExitStatus.REFUSED,
                             "order-of-earlier-day",

@@ -228,7 +228,9 @@ public final class WalletCommands {
             terminal.confirm("Erase the name of the wallet with the id " + name + "? This cannot be undone.");
             session.rensa().wallets().eraseAgain(name);
             terminal.result(JsonObject.EMPTY.with("id", name));
-            terminal.say("Erased. No enrolment brings the wallet " + name + " back.");
+            terminal.say(
+                    "No enrolment brings a wallet with the id " + name + " back. If the backup had that wallet, its"
+                            + " name is erased. A mistyped id erases nothing, so check with `wallet list`.");
             return;
         }
         RensaWallet wallet = session.names().wallet(name);

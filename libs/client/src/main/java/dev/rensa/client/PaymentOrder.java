@@ -119,6 +119,13 @@ public final class PaymentOrder {
         }
         PaymentApproval approval = new PaymentApproval(answer);
         if (approval.state().equals("refused")) {
+            if (answer.flag("restored")) {
+                throw new UnknownOutcomeException(
+                        "approval " + approval.id() + " was refused after a restore. Look in the ledger whether the"
+                                + " original wallet has paid it",
+                        key,
+                        null);
+            }
             throw new RefusalException(
                     409, "approval-refused", "approval " + approval.id() + " was refused or withdrawn", -1);
         }

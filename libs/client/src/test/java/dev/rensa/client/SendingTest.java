@@ -191,6 +191,15 @@ class SendingTest {
     }
 
     @Test
+    void shouldStayInDoubtAboutAnApprovalThatWasRefusedAfterARestore() {
+        String refused = "{'id':'a1','state':'refused','requestedBy':'key:clerk','restored':%s}";
+        wallet.answers(answer(202, refused.formatted(true)), answer(202, refused.formatted(false)));
+
+        assertThatThrownBy(order::send).isInstanceOf(UnknownOutcomeException.class);
+        assertThatThrownBy(order::send).isInstanceOf(RefusalException.class);
+    }
+
+    @Test
     void shouldEndTheDoubtWhenTheWalletHasLookedForTheKey() {
         PaymentOrder lost = order(impatient);
         wallet.answers(LOST, problem(422, "insufficient-funds"), problem(423, "locked"));

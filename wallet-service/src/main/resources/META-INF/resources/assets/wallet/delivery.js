@@ -113,7 +113,8 @@ export function follow(answer) {
     announce(repetitionOf(isApproval ? { ...answer, repeated: true } : answer) ?? say("accepted"));
     location.hash = `#/transfers/${encodeURIComponent(transferId)}`;
   } else {
-    announce(say(answer.state === "refused" ? "notApproved" : "nowWaits"));
+    const refusal = answer.restored ? say("refusedAfterRestore") : say("notApproved");
+    announce(answer.state === "refused" ? refusal : say("nowWaits"));
     location.hash = `#/wallets/${encodeURIComponent(answer.walletId)}`;
   }
 }

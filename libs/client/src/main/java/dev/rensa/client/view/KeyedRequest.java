@@ -15,6 +15,14 @@ public record KeyedRequest(JsonObject json) {
         return page.json().list("requests", KeyedRequest::new);
     }
 
+    /**
+     * Whether the key of a search without payments may have been paid all the same, as after a restore of the wallet. Then
+     * send the order again with its key, instead of paying in another way.
+     */
+    public static boolean mayBePaid(Page<Payment> page) {
+        return page.json().flag("mayBePaid");
+    }
+
     /** {@code approval}, {@code sale} or {@code refund}. A search for coins also reports a {@code transfer} of assets. */
     public String kind() {
         return json.text("kind");
