@@ -152,6 +152,16 @@ class RepetitionTest {
                 .isEqualTo(1);
     }
 
+    @Test
+    void shouldWarnOfAnApprovalThatWasRefusedAfterARestore() {
+        wallet.on(TRANSFERS, 202, "{'id':'a1','state':'refused','requestedBy':'key:clerk','restored':true}");
+
+        CliRun run = CliRun.of(PAY, Map.of("RENSA_WALLET_URL", wallet.url(), "HOME", home.toString()));
+
+        assertThat(run.status()).isEqualTo(4);
+        assertThat(run.err()).contains("The original wallet may have paid it");
+    }
+
     private void answer(WalletAnswer answer) {
         wallet.on(TRANSFERS, answer.status(), answer.body()).on("POST /sales", answer.status(), answer.body());
     }

@@ -200,7 +200,10 @@ public final class TillCommands {
                             "Order " + sale.order() + " was paid on "
                                     + sale.json().text("day")
                                     + ". If you are repeating that purchase, it is done. A purchase of a later day is"
-                                    + " not paid, and needs a new --order.")
+                                    + " not paid, and needs a new --order."
+                                    + (sale.isEarned()
+                                            ? ""
+                                            : " " + notEarned(sale).getMessage()))
                     .with("sale", sale.json());
         }
         if (sale.isOfEarlierDay()) {

@@ -96,6 +96,14 @@ public final class Explainer {
     }
 
     private static CommandFailure unknown(UnknownOutcomeException unknown) {
+        if (unknown.getCause() instanceof RefusalException refusal
+                && refusal.code().equals("approval-refused")) {
+            return new CommandFailure(
+                    ExitStatus.OPEN,
+                    "unknown-outcome",
+                    "The payment was refused after a restore. The original wallet may have paid it, so look in the"
+                            + " explorer before you pay again.");
+        }
         String what = "The wallet's answer was lost. ";
         return unknown.idempotencyKey()
                 .map(key -> open("unknown-outcome", what, key))

@@ -36,7 +36,7 @@ public final class OpenRequests {
     private @Nullable String name;
     private @Nullable String key;
     private @Nullable String wallet;
-    private boolean wasOpen;
+    private boolean isRepetition;
     private boolean hasEnded;
 
     OpenRequests(WalletSession session) {
@@ -60,7 +60,8 @@ public final class OpenRequests {
 
     /** Runs the call that sends the request. */
     public <T> T send(Supplier<T> call) {
-        wasOpen = file().filter(Files::exists).isPresent();
+        isRepetition = isOpen();
+        boolean wasOpen = file().filter(Files::exists).isPresent();
         hasEnded = false;
         record(true);
         try {
@@ -85,7 +86,7 @@ public final class OpenRequests {
 
     /** Whether the request that was sent last repeats one whose command has ended with status 4. */
     public boolean isRepetition() {
-        return wasOpen;
+        return isRepetition;
     }
 
     /** Turns the refusal of a repetition into an open outcome, and remembers each open outcome. */

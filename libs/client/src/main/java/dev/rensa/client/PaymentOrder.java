@@ -119,16 +119,20 @@ public final class PaymentOrder {
         }
         PaymentApproval approval = new PaymentApproval(answer);
         if (approval.state().equals("refused")) {
-            if (answer.flag("restored")) {
-                throw new UnknownOutcomeException(
-                        "approval " + approval.id() + " was refused after a restore. Look in the ledger whether the"
-                                + " original wallet has paid it",
-                        key,
-                        null);
-            }
-            throw new RefusalException(
+            RefusalException refusal = new RefusalException(
                     409, "approval-refused", "approval " + approval.id() + " was refused or withdrawn", -1);
+            if (!answer.flag("restored")) {
+                throw refusal;
+            }
+            calls.http.keepUnanswered(call);
+            throw new UnknownOutcomeException(
+                    "approval " + approval.id() + " was refused after a restore. Look in the ledger whether the"
+                            + " original wallet has paid it",
+                    key,
+                    refusal);
         }
+        // An approval can be paid at any time, so a refused repetition says nothing about it.
+        calls.http.keepUnanswered(call);
         // The wallet answers a repeated order with its approval, also after that has become a payment.
         String id = approval.paymentId().orElseThrow(() -> new ApprovalPendingException(approval));
         try {

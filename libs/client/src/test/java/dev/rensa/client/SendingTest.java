@@ -200,6 +200,16 @@ class SendingTest {
     }
 
     @Test
+    void shouldStayInDoubtAboutAnOrderThatWaitsForApproval() {
+        wallet.answers(
+                answer(202, "{'id':'a1','state':'awaiting-approval','requestedBy':'key:clerk'}"),
+                problem(423, "locked"));
+
+        assertThatThrownBy(order::send).isInstanceOf(ApprovalPendingException.class);
+        assertThatThrownBy(order::send).isInstanceOf(UnknownOutcomeException.class);
+    }
+
+    @Test
     void shouldEndTheDoubtWhenTheWalletHasLookedForTheKey() {
         PaymentOrder lost = order(impatient);
         wallet.answers(LOST, problem(422, "insufficient-funds"), problem(423, "locked"));

@@ -127,16 +127,17 @@ public final class Approvals {
 
     private void requirePayable(Approval approval, boolean unpaid) {
         CurrentNetwork.require(nodes, "this approval", BlockHash.fromHex(approval.network()));
-        if (hasExpired(approval)) {
-            throw new ProblemException(
-                    WalletProblem.APPROVAL_EXPIRED,
-                    "this request is more than " + Approval.MAX_AGE.toDays() + " days old: request the transfer again");
-        }
+        // This comes first, because the advice for an expired request would pay a restored one twice.
         if (approval.restored() && !unpaid) {
             throw new ProblemException(
                     WalletProblem.APPROVAL_RESTORED,
                     "this request comes from a backup, and the original wallet may have paid it since: "
                             + "check the account's transactions, then approve it with ?unpaid=true or refuse it");
+        }
+        if (hasExpired(approval)) {
+            throw new ProblemException(
+                    WalletProblem.APPROVAL_EXPIRED,
+                    "this request is more than " + Approval.MAX_AGE.toDays() + " days old: request the transfer again");
         }
     }
 

@@ -190,6 +190,10 @@ class PolicyApiTest {
         approvals.add(waiting("old", network), 0);
 
         problem(as(approver).post("/approvals/old/approve"), 409, "approval-expired");
+
+        approvals.add(waiting("old-restored", network, 1, true), 0);
+        problem(as(approver).post("/approvals/old-restored/approve"), 409, "approval-restored");
+        problem(as(approver).post("/approvals/old-restored/approve?unpaid=true"), 409, "approval-expired");
     }
 
     /** The wallet that the backup is of may have paid it. */

@@ -170,6 +170,11 @@ public final class WalletConnection implements AutoCloseable {
         return unanswered.contains(call);
     }
 
+    /** Remembers that a call has got an answer that leaves its outcome open. */
+    public void keepUnanswered(HttpCall call) {
+        unanswered.add(call);
+    }
+
     private interface Attempt<T> {
         T run() throws FailedAttempt;
     }
