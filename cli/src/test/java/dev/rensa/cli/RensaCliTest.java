@@ -242,7 +242,7 @@ class RensaCliTest {
     void shouldEraseAWalletThatARestoreHasLost() {
         wallet.on("DELETE /wallets/lost/name?force=true", "{}");
 
-        assertThat(run("wallet erase lost --again --yes").out()).contains("No enrolment brings the wallet lost back");
+        assertThat(run("wallet erase lost --again --yes").out()).contains("a wallet with the id lost back");
     }
 
     @Test
