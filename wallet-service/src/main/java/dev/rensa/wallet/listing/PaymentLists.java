@@ -45,6 +45,9 @@ public interface PaymentLists {
     /** Whether a transfer's block can be long after its acceptance, or before it. Few transfers are like that. */
     boolean isDelayed(TransferId id);
 
+    /** Whether the ledger has payments of this service's accounts that the lists lack, as after a restore. */
+    boolean lacksTransfers(BlockHash network);
+
     /**
      * A page of received payments, highest block first. Those of a former chain come last.
      *

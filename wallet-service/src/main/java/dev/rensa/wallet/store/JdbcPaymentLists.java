@@ -61,6 +61,11 @@ public final class JdbcPaymentLists implements PaymentLists {
     }
 
     @Override
+    public boolean lacksTransfers(BlockHash network) {
+        return database.number("SELECT 1 FROM unknown_transaction WHERE network = ? LIMIT 1", network.toHex()) == 1;
+    }
+
+    @Override
     public List<ReceivedPayment> received(
             PaymentFilter filter, @Nullable PublicKey account, @Nullable ReceivedPayment before, int limit) {
         return database.snapshot(sql ->

@@ -17,7 +17,6 @@ import dev.rensa.wallet.received.ReceivedStore;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferEvent;
 import dev.rensa.wallet.transfer.TransferId;
-import dev.rensa.wallet.transfer.dbrestore.ForgottenStore;
 import dev.rensa.wallet.transfer.recovery.RecoveryPhase;
 import jakarta.inject.Singleton;
 import java.util.ArrayList;
@@ -40,7 +39,6 @@ public final class PaymentPages {
     private final BlockTimes times;
     private final KeyLookup keys;
     private final ReceivedStore searches;
-    private final ForgottenStore forgotten;
 
     PaymentPages(
             PaymentLists lists,
@@ -51,9 +49,7 @@ public final class PaymentPages {
             BlockTimes times,
             KeyLookup keys,
             ReceivedStore searches,
-            ForgottenStore forgotten,
             RecoveryPhase phase) {
-        this.forgotten = forgotten;
         this.phase = phase;
         this.searches = searches;
         this.times = times;
@@ -83,7 +79,7 @@ public final class PaymentPages {
                 : withKey(filter, idempotencyKey, before == null, read);
         List<Transfer> page = found.transfers();
         // The ledger does not show the key of a payment that the database has lost.
-        boolean mayBePaid = idempotencyKey != null && page.isEmpty() && forgotten.exist(filter.network());
+        boolean mayBePaid = idempotencyKey != null && page.isEmpty() && lists.lacksTransfers(filter.network());
         Map<TransferId, Long> blockTimes = times.of(page);
         return new PaymentViews.TransferPage(
                 page.stream()
