@@ -106,6 +106,7 @@ record ExistingObject(String name, String json) {
                 "_members.tpl",
                 "_overrides.tpl",
                 "node/_installation.tpl",
+                "sign-in/_sign-in.tpl",
                 template)) {
             Files.copy(KubeTools.CHART.resolve("templates/" + file), templates.resolve(file.replace('/', '-')));
         }

@@ -32,6 +32,7 @@ enum ChecklistPoint {
             "plain HTTP, no key, a foreign token and a till's excess are refused",
             "wallet-tls",
             "keys"),
+    SIGN_IN("only programs have API keys", "this is about people. The part sign-in of the release checks tests it"),
     LIMITS("limits and approvals", "a large payment is refused, and a medium one waits for a second key", "approvals"),
     OFFLINE("stored offline", "a program cannot see where people keep copies"),
     DEFINITION("decimals, offset from UTC", "the ledger has the definition that was ordered", "definition"),

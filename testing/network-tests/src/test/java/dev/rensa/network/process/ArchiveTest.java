@@ -29,7 +29,7 @@ class ArchiveTest {
                 cp -R "$root/rensa" "$root/scripts" .
                 mkdir -p docs examples/{cafe,rest-assured}/src helm/rensa cli/target/rensa-cli/lib network
                 touch LICENSE README{,.ja}.md CHANGELOG.md SECURITY.md examples/{cafe,rest-assured}/pom.xml network/secrets.yaml
-                mkdir -p k8s/{base,overlays/{kind,minikube}} examples/{postgresql,prometheus,python,typescript}
+                mkdir -p k8s/{base,overlays/{kind,minikube}} examples/{postgresql,prometheus,python,sign-in,typescript}
                 touch compose.yaml k8s/{local-values,maintenance}.yaml examples/README.md
                 touch examples/postgresql/{patroni.yml,cloudnative-pg.yaml} examples/prometheus/{prometheus.yml,machine-alerts.yml}
                 touch examples/python/{orders.py,pay.py,python-client.yaml,verify_receipt.py}
@@ -56,7 +56,7 @@ class ArchiveTest {
     @Test
     void shouldPackNoFileThatWasAddedToAGitCheckout() throws IOException {
         var outcome = run("""
-                touch 'docs/使い方 1.md' {examples/{cafe,rest-assured}/src,k8s/{base,overlays/{kind,minikube}}}/file
+                touch 'docs/使い方 1.md' {examples/{{cafe,rest-assured}/src,sign-in},k8s/{base,overlays/{kind,minikube}}}/file
                 git init --quiet && git add .
                 echo ignored.key >.gitignore
                 touch {docs,scripts,helm/rensa,k8s/base,node-service/target/quarkus-app}/{ignored,untracked}.key
