@@ -124,6 +124,10 @@ class TillPageTest extends PageTestBase {
     @AfterEach
     void stopMining() {
         miner.close();
+        // The tests share a browser, in which a till keeps its key.
+        if (till != null && !till.isClosed()) {
+            till.evaluate("localStorage.clear()");
+        }
         RestAssured.replaceFiltersWith(List.of());
     }
 
@@ -175,7 +179,6 @@ class TillPageTest extends PageTestBase {
         assertThat(answer()).containsText("Refunded 30 ");
         sales().body("totals.refunds", equalTo(1));
         button(till, "Next customer").click();
-        till.evaluate("localStorage.clear()");
         expectConsoleError("Failed to load resource");
     }
 
@@ -200,7 +203,6 @@ class TillPageTest extends PageTestBase {
         assertThat(answer()).hasAttribute("data-state", "refused");
         line = Line.OPEN;
         button(till, "Next customer").click();
-        till.evaluate("localStorage.clear()");
         expectConsoleError("Failed to load resource");
     }
 
