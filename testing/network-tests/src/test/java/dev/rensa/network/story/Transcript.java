@@ -23,7 +23,8 @@ import java.util.stream.Stream;
 final class Transcript {
 
     /** The fields that the last release lacks. Any other new field is a difference. */
-    private static final Set<String> ADDED_FIELDS = Set.of("shownAs", "shownMemo", "earnedAt", "secondary", "requests");
+    private static final Set<String> ADDED_FIELDS =
+            Set.of("shownAs", "shownMemo", "earnedAt", "secondary", "requests", "mayBePaid");
 
     /** Times, cursors and the numbers of events. Only their presence is compared. */
     private static final Pattern VARYING_FIELD = Pattern.compile(".*Millis|next|sequence");
