@@ -257,6 +257,20 @@ class IssuerTasksTest {
                 .containsExactly(true, false);
     }
 
+    @Test
+    void shouldNeverAdviseAnotherKeyForAMoveWhoseAdmissionIsNotFinal() {
+        withAKnownAndANewCustomer()
+                .on("GET /assets/POINT", POINT.replace("'decimals'", "'membersOnly':true,'decimals'"));
+
+        for (String state : List.of("submitted", "failed")) {
+            wallet.on("POST /wallets/c/operations", "{'id':'p1','state':'" + state + "','idempotencyKey':'k'}");
+
+            assertThat(run("move-in pom.xml --asset POINT --yes --timeout 0"))
+                    .contains("repeat the command unchanged")
+                    .doesNotContain("--idempotency-key");
+        }
+    }
+
     private ScriptedWallet withAKnownAndANewCustomer() {
         return wallet.on("POST /wallets", CUSTOMER.formatted("2", "Taro")).on(PREVIEW, """
                 {'columns':[{'heading':'Stars','readAs':'balance'}],

@@ -16,6 +16,8 @@ import dev.rensa.cli.terminal.TextTable;
 import dev.rensa.cli.terminal.UserFiles;
 import dev.rensa.client.PayoutOrder;
 import dev.rensa.client.RensaWallet;
+import dev.rensa.client.error.NotFinalException;
+import dev.rensa.client.error.PaymentFailedException;
 import dev.rensa.client.error.RefusalException;
 import dev.rensa.client.error.RefusalReason;
 import dev.rensa.client.error.UnknownOutcomeException;
@@ -367,6 +369,22 @@ public final class MoveInCommand {
                     .gather(Gatherers.windowFixed(ADMITTED_AT_ONCE))
                     .forEach(some ->
                             issuer.perform(some).account(asset.issuerAccount()).sendAndWait(sending.timeout()));
+        } catch (PaymentFailedException e) {
+            throw new CommandFailure(
+                    ExitStatus.REFUSED,
+                    e.payment().reasonCode().orElse(e.payment().state().code()),
+                    "The admission of the members has failed, so this run has issued no balance. "
+                            + Display.sentence(String.valueOf(e.getMessage()))
+                            + " Remove the cause, and repeat the command unchanged.");
+        } catch (NotFinalException | UnknownOutcomeException e) {
+            // The usual advice names the admission's key. As the key of the import, it would issue all balances again.
+            sending.session().terminal().trace(e);
+            throw new CommandFailure(
+                            ExitStatus.OPEN,
+                            e instanceof UnknownOutcomeException ? "unknown-outcome" : "not-final",
+                            "The members are not admitted yet, so this run has issued no balance. Check the status, and"
+                                    + " repeat the command unchanged.")
+                    .with("idempotencyKey", sending.key());
         }
     }
 
