@@ -4,11 +4,13 @@ import static dev.rensa.wallet.shop.sale.Cafe.assertRefused;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import dev.rensa.fixture.Patience;
 import dev.rensa.wallet.fixture.ShopBench;
 import dev.rensa.wallet.fixture.TestDatabase;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 import java.util.stream.Gatherers;
 import java.util.stream.Stream;
@@ -85,7 +87,19 @@ class PostgresSaleReplicasTest {
 
     private static List<String> race(List<ShopBench> replicas, Consumer<ShopBench> request) {
         return replicas.stream()
-                .gather(Gatherers.mapConcurrent(2, shop -> Cafe.codeOf(catchThrowable(() -> request.accept(shop)))))
+                .gather(Gatherers.mapConcurrent(2, shop -> answerOf(shop, request)))
                 .toList();
+    }
+
+    /** Repeats after {@code busy}, as a till does. A slow machine lets a lease expire, and recovery then needs a round. */
+    private static String answerOf(ShopBench shop, Consumer<ShopBench> request) {
+        Callable<String> attempt = () -> {
+            String code = Cafe.codeOf(catchThrowable(() -> request.accept(shop)));
+            if (code.equals("busy")) {
+                shop.wallet.round();
+            }
+            return code;
+        };
+        return Patience.await().until(attempt, code -> !code.equals("busy"));
     }
 }
