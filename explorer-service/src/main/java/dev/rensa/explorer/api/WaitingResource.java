@@ -90,10 +90,10 @@ public class WaitingResource {
     @APIResponse(responseCode = "429", description = "The sender has too many waiting transactions.")
     public String submitTransaction(@Schema(pattern = "^\\s*([0-9a-fA-F]{2})+\\s*$") String hex) {
         String digits = hex.strip();
-        if (digits.length() > 2 * Transaction.LARGEST_BYTES) {
+        if (digits.length() > 2 * Transaction.LARGEST_JOINT_BYTES) {
             throw new ProblemException(
                     ExplorerProblem.SIZE_LIMIT,
-                    "A transaction has at most " + 2 * Transaction.LARGEST_BYTES + " hexadecimal digits.");
+                    "A transaction has at most " + 2 * Transaction.LARGEST_JOINT_BYTES + " hexadecimal digits.");
         }
         try {
             return nodes.submit(Transaction.decode(HexFormat.of().parseHex(digits)))

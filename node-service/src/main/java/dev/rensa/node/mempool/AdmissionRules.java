@@ -57,10 +57,21 @@ final class AdmissionRules {
                     RejectionReason.FEE_BELOW_MINIMUM,
                     "the fee is " + transaction.fee() + "; this network's genesis requires at least " + minimumFee);
         }
-        return switch (transaction) {
+        int blockBytes = chain.genesis().maxBlockBytes();
+        if (transaction.size() > blockBytes) {
+            return reject(
+                    RejectionReason.SIZE_LIMIT,
+                    "the transaction has " + transaction.size() + " bytes, but a block of this network holds at most "
+                            + blockBytes
+                            + (transaction instanceof AssetTransaction ? ": send fewer operations together" : ""));
+        }
+        // Also behind a nonce gap. A node of an earlier release would ban whoever relays a joint transaction.
+        Optional<Rejection> tooEarly =
+                transaction.joint().flatMap(_ -> ledger.nextBlock().checkJoint(transaction));
+        return tooEarly.or(() -> switch (transaction) {
             case CoinTransaction coin -> checkHeight(coin);
             case AssetTransaction assets -> checkAssets(assets);
-        };
+        });
     }
 
     private Optional<Rejection> checkHeight(CoinTransaction transaction) {
@@ -75,13 +86,6 @@ final class AdmissionRules {
     }
 
     private Optional<Rejection> checkAssets(AssetTransaction transaction) {
-        int blockBytes = chain.genesis().maxBlockBytes();
-        if (transaction.size() > blockBytes) {
-            return reject(
-                    RejectionReason.SIZE_LIMIT,
-                    "the transaction has " + transaction.size() + " bytes, but a block of this network holds at most "
-                            + blockBytes + ": send fewer operations together");
-        }
         BlockContext next = ledger.nextBlock();
         // R-A16: also behind a nonce gap. A node of an earlier release would ban whoever relays such an operation.
         for (int i = 0; i < transaction.operations().size(); i++) {

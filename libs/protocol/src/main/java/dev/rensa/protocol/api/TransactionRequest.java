@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A signed transaction as JSON: either {@code raw}, its canonical bytes in hexadecimal, or all the other fields. The
  * additional fields of a {@link TransactionView} are ignored, so one node's response can be submitted to another.
- * A transaction of version 2 has only the form {@code raw}.
+ * A transaction of version 2, or of a joint account, has only the form {@code raw}.
  *
  * <p>It has no constraints: the node checks it while it builds the transaction, because submission must be cheap.
  *
@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 // Generators call the parameters of the operation `transaction` TransactionRequest too.
 @Schema(name = "SignedTransaction")
 public record TransactionRequest(
-        @Schema(pattern = "^([0-9a-fA-F]{2}){167,423}$|^02[0-9a-fA-F]{252,}$") @Nullable
+        @Schema(pattern = "^([0-9a-fA-F]{2}){167,423}$|^0[2-4][0-9a-fA-F]{252,}$") @Nullable
         String raw,
 
         @Schema(pattern = "^[0-9a-fA-F]{8}$") @Nullable String networkId,
@@ -50,7 +50,7 @@ public record TransactionRequest(
 
     /** A request with the fields of a coin payment, without an empty memo or a {@code validUntil} of 0; else raw. */
     public static TransactionRequest of(Transaction signed, String addressPrefix) {
-        if (!(signed instanceof CoinTransaction transaction)) {
+        if (!(signed instanceof CoinTransaction transaction) || signed.joint().isPresent()) {
             return ofRaw(HexFormat.of().formatHex(signed.toBytes()));
         }
         return new TransactionRequest(

@@ -34,6 +34,8 @@ import org.jspecify.annotations.Nullable;
  * @param version 2 for operations on assets; absent for a coin payment
  * @param operations of version 2, in their order
  * @param validUntilMillis of version 2: the latest time of a block that may contain it, 0 for no limit
+ * @param joint only if the sender is a joint account. {@code signature} is then the last signer's, and {@code version}
+ *     still names the kind of the body
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record TransactionView(
@@ -57,7 +59,8 @@ public record TransactionView(
         @JsonProperty("final") boolean isFinal,
         @Nullable Integer version,
         @Nullable List<OperationView> operations,
-        @Nullable Long validUntilMillis) {
+        @Nullable Long validUntilMillis,
+        @Nullable JointView joint) {
 
     /** A transaction that no canonical block holds. */
     public static TransactionView of(
@@ -110,7 +113,8 @@ public record TransactionView(
                 isFinal,
                 assets == null ? null : AssetTransaction.VERSION,
                 assets == null ? null : operations(assets, addressPrefix),
-                assets == null ? null : assets.validUntilMillis());
+                assets == null ? null : assets.validUntilMillis(),
+                transaction.joint().map(JointView::of).orElse(null));
     }
 
     private static List<OperationView> operations(AssetTransaction transaction, String addressPrefix) {

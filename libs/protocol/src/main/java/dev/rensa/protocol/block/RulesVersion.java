@@ -16,8 +16,11 @@ public final class RulesVersion {
     /** Adds refunds, revocations and guardians. */
     public static final int REFUNDS = 3;
 
+    /** Adds joint accounts. */
+    public static final int JOINT = 4;
+
     /** The newest rules that this program knows. */
-    public static final int NEWEST = REFUNDS;
+    public static final int NEWEST = JOINT;
 
     private RulesVersion() {}
 
@@ -35,6 +38,9 @@ public final class RulesVersion {
 
     /** The first version whose blocks can hold a transaction. Programs that know only earlier ones cannot decode it. */
     public static int of(Transaction transaction) {
+        if (transaction.joint().isPresent()) {
+            return JOINT;
+        }
         return transaction instanceof AssetTransaction assets
                 ? assets.operations().stream()
                         .mapToInt(it -> of(it.kind()))

@@ -3,6 +3,10 @@ package dev.rensa.protocol.execution;
 import dev.rensa.protocol.block.BlockHeader;
 import dev.rensa.protocol.block.RulesVersion;
 import dev.rensa.protocol.genesis.Genesis;
+import dev.rensa.protocol.transaction.Transaction;
+import dev.rensa.protocol.verdict.Rejection;
+import dev.rensa.protocol.verdict.RejectionReason;
+import java.util.Optional;
 
 /**
  * What a transaction may depend on besides the state.
@@ -19,5 +23,21 @@ public record BlockContext(int rules, long timeMillis, String coinSymbol) {
 
     public boolean hasAssets() {
         return rules >= RulesVersion.ASSETS;
+    }
+
+    /** R-J5: a joint account sends only in blocks that know joint accounts. */
+    public Optional<Rejection> checkJoint(Transaction transaction) {
+        return rules < RulesVersion.JOINT && transaction.joint().isPresent()
+                ? Optional.of(needsRules(RulesVersion.JOINT, "a joint account"))
+                : Optional.empty();
+    }
+
+    /** The rejection of something that this block's rules do not have. */
+    Rejection needsRules(int needed, String subject) {
+        return new Rejection(
+                RejectionReason.UNKNOWN_VERSION,
+                subject + " needs rules " + needed + ", and this network has rules " + rules
+                        + ". Upgrade all nodes, then arm every validator with `rensa validators arm` or PUT /validators/rules/"
+                        + needed + " (docs/operate/upgrades.md)");
     }
 }

@@ -80,11 +80,7 @@ public final class OperationRules {
 
     /** R-A16: the rejection of an operation that the rules of a block do not have. */
     public static Rejection needsLaterRules(OperationKind kind, BlockContext context) {
-        return new Rejection(
-                RejectionReason.UNKNOWN_VERSION,
-                "it needs rules " + RulesVersion.of(kind) + ", and this network has rules " + context.rules()
-                        + ". Upgrade all nodes, then arm every validator with `rensa validators arm` or PUT /validators/rules/"
-                        + RulesVersion.of(kind) + " (docs/operate/upgrades.md)");
+        return context.needsRules(RulesVersion.of(kind), "it");
     }
 
     /** R-A5: the creator defines an asset, with a symbol that is free. */

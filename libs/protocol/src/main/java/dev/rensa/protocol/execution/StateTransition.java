@@ -27,13 +27,14 @@ public final class StateTransition {
     /** Applies a transaction completely or not at all. */
     public static ExecutionResult apply(Transaction transaction, BlockContext context, StateOverlay state) {
         List<Effect> effects = Effect.of(transaction);
-        Optional<Rejection> rejection = state.atomically(() -> switch (transaction) {
-            case CoinTransaction _ -> pay(transaction, effects, state);
-            case AssetTransaction it ->
-                checkSender(it, context, state)
-                        .or(() -> pay(it, effects, state))
-                        .or(() -> operate(it, context, state));
-        });
+        Optional<Rejection> rejection = context.checkJoint(transaction)
+                .or(() -> state.atomically(() -> switch (transaction) {
+                    case CoinTransaction _ -> pay(transaction, effects, state);
+                    case AssetTransaction it ->
+                        checkSender(it, context, state)
+                                .or(() -> pay(it, effects, state))
+                                .or(() -> operate(it, context, state));
+                }));
         return rejection.isEmpty()
                 ? new ExecutionResult.Applied(effects)
                 : new ExecutionResult.Rejected(rejection.get());

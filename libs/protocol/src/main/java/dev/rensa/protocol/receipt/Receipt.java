@@ -204,7 +204,9 @@ public record Receipt(
                 "the rules of its block have no assets");
         require(
                 RulesVersion.of(transaction) <= headers.getFirst().version(),
-                "the rules of its block lack one of its operations");
+                transaction.joint().isPresent()
+                        ? "the rules of its block have no joint accounts"
+                        : "the rules of its block lack one of its operations");
         require(
                 definitions.stream().map(AssetDefinition::id).toList().equals(assetsOf(transaction)),
                 "its definitions are not those of the transaction's assets");

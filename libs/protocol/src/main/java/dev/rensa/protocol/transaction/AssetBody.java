@@ -7,6 +7,7 @@ import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PrivateKey;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.crypto.Signature;
+import dev.rensa.protocol.joint.JointSignatures;
 import dev.rensa.protocol.money.Amount;
 import dev.rensa.protocol.verdict.RejectionReason;
 import java.util.ArrayList;
@@ -42,7 +43,7 @@ public record AssetBody(
     /** Bytes of a signed transaction without its operations. */
     static final int FIXED_BYTES = LENGTH_OFFSET + Short.BYTES + Signature.LENGTH;
 
-    private static final int MAX_LENGTH = MAX_OPERATIONS * AssetOperation.MAX_BYTES;
+    static final int MAX_LENGTH = MAX_OPERATIONS * AssetOperation.MAX_BYTES;
 
     /**
      * R-A2: checks the number of operations.
@@ -94,18 +95,19 @@ public record AssetBody(
         return operations;
     }
 
-    static OptionalInt sizeAt(byte[] bytes, int offset) {
+    /** The bytes before the signature. Empty if a length is out of bounds. */
+    static OptionalInt unsignedSizeAt(byte[] bytes, int offset) {
         int length = new ByteReader(bytes, offset + LENGTH_OFFSET, Short.BYTES).readU16();
-        return length > MAX_LENGTH || bytes.length - offset < FIXED_BYTES + length
-                ? OptionalInt.empty()
-                : OptionalInt.of(FIXED_BYTES + length);
+        return length > MAX_LENGTH ? OptionalInt.empty() : OptionalInt.of(LENGTH_OFFSET + Short.BYTES + length);
     }
 
     /** See {@link TransferBody#sign}. */
     public AssetTransaction sign(PrivateKey key, BlockHash network, byte[] auxiliaryRandomness) {
-        byte[] unsigned = encode();
-        return (AssetTransaction)
-                Transaction.join(unsigned, TransactionDigest.sign(key, network, unsigned, auxiliaryRandomness));
+        byte[] unsigned = encode(AssetTransaction.VERSION);
+        return (AssetTransaction) Transaction.join(
+                unsigned,
+                TransactionDigest.sign(key, network, unsigned, auxiliaryRandomness)
+                        .toBytes());
     }
 
     /**
@@ -114,14 +116,29 @@ public record AssetBody(
      * @throws MalformedException if a field breaks a rule of form
      */
     public AssetTransaction withSignature(Signature signature) {
-        return (AssetTransaction) Transaction.join(encode(), signature);
+        return (AssetTransaction) Transaction.join(encode(AssetTransaction.VERSION), signature.toBytes());
     }
 
-    private byte[] encode() {
+    /** The 32 bytes that the signers of a joint account sign. */
+    public byte[] jointDigest(BlockHash network) {
+        byte[] unsigned = encode(AssetTransaction.JOINT_VERSION);
+        return TransactionDigest.message(network, unsigned, unsigned.length);
+    }
+
+    /**
+     * Attaches signatures of {@link #jointDigest}. {@link Transaction#isSignedFor} verifies them.
+     *
+     * @throws MalformedException if a field breaks a rule of form, or the policy is not the sender's
+     */
+    public AssetTransaction withSignatures(JointSignatures signatures) {
+        return (AssetTransaction) Transaction.join(encode(AssetTransaction.JOINT_VERSION), signatures.toBytes());
+    }
+
+    private byte[] encode(int version) {
         ByteWriter all = new ByteWriter(operations.size() * 100);
         operations.forEach(operation -> OperationCodec.write(all, operation));
         return new ByteWriter(FIXED_BYTES + all.length())
-                .writeU8(AssetTransaction.VERSION)
+                .writeU8(version)
                 .writeInt(networkId)
                 .writeFixed(sender)
                 .writeU63(nonce)

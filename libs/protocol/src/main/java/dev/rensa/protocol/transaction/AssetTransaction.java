@@ -2,19 +2,24 @@ package dev.rensa.protocol.transaction;
 
 import dev.rensa.protocol.asset.AssetId;
 import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.protocol.joint.JointSignatures;
 import dev.rensa.protocol.money.Amount;
 import java.time.Instant;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** A signed list of operations on assets: a transaction of version 2. It moves no coins except its fee. */
 public final class AssetTransaction extends Transaction {
 
     public static final int VERSION = 2;
 
+    /** The first byte if the sender is a joint account. The body is the same. */
+    public static final int JOINT_VERSION = 4;
+
     private final AssetBody body;
 
-    AssetTransaction(AssetBody body, byte[] encoded) {
-        super(encoded);
+    AssetTransaction(AssetBody body, byte[] encoded, @Nullable JointSignatures joint) {
+        super(encoded, joint);
         this.body = body;
     }
 

@@ -1,7 +1,9 @@
 package dev.rensa.protocol.transaction;
 
 import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.protocol.joint.JointSignatures;
 import dev.rensa.protocol.money.Amount;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A signed transfer of coins: a transaction of version 1.
@@ -16,16 +18,19 @@ public final class CoinTransaction extends Transaction {
 
     public static final int VERSION = 1;
 
-    /** Bytes without memo. */
+    /** The first byte if the sender is a joint account. The body is the same. */
+    public static final int JOINT_VERSION = 3;
+
+    /** Bytes without memo, and with a single signature. */
     public static final int MIN_BYTES = 167;
 
-    /** Bytes with the longest memo. */
+    /** Bytes with the longest memo, and with a single signature. */
     public static final int MAX_BYTES = MIN_BYTES + Memo.MAX_BYTES;
 
     private final TransferBody body;
 
-    CoinTransaction(TransferBody body, byte[] encoded) {
-        super(encoded);
+    CoinTransaction(TransferBody body, byte[] encoded, @Nullable JointSignatures joint) {
+        super(encoded, joint);
         this.body = body;
     }
 

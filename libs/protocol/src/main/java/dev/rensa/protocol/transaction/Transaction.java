@@ -10,9 +10,11 @@ import dev.rensa.protocol.crypto.Sha256;
 import dev.rensa.protocol.crypto.Signature;
 import dev.rensa.protocol.crypto.SignatureVerifier;
 import dev.rensa.protocol.crypto.TransactionId;
+import dev.rensa.protocol.joint.JointSignatures;
 import dev.rensa.protocol.money.Amount;
 import dev.rensa.protocol.verdict.RejectionReason;
 import java.util.Arrays;
+import java.util.Optional;
 import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 
@@ -28,13 +30,18 @@ public abstract sealed class Transaction permits CoinTransaction, AssetTransacti
     /** Bytes of the smallest transaction of any version: one without operations. */
     public static final int SMALLEST_BYTES = AssetBody.FIXED_BYTES;
 
-    /** Bytes of the largest transaction of any version. */
-    public static final int LARGEST_BYTES = SMALLEST_BYTES + AssetBody.MAX_OPERATIONS * AssetOperation.MAX_BYTES;
+    /** Bytes of the largest transaction with a single signature. */
+    public static final int LARGEST_BYTES = SMALLEST_BYTES + AssetBody.MAX_LENGTH;
+
+    /** Bytes of the largest transaction of a joint account. */
+    public static final int LARGEST_JOINT_BYTES = LARGEST_BYTES - Signature.LENGTH + JointSignatures.MAX_BYTES;
 
     private final byte[] encoded;
     private final TransactionId id;
+    private final @Nullable JointSignatures joint;
 
-    Transaction(byte[] encoded) {
+    Transaction(byte[] encoded, @Nullable JointSignatures joint) {
+        this.joint = joint;
         this.encoded = encoded;
         this.id = TransactionId.of(Sha256.hash(encoded));
     }
@@ -58,25 +65,47 @@ public abstract sealed class Transaction permits CoinTransaction, AssetTransacti
         // R-T1: the version is known.
         int version = reader.readU8();
         return switch (version) {
-            case CoinTransaction.VERSION -> new CoinTransaction(TransferBody.read(reader), signed(reader, start));
-            case AssetTransaction.VERSION -> new AssetTransaction(AssetBody.read(reader), signed(reader, start));
+            case CoinTransaction.VERSION, CoinTransaction.JOINT_VERSION -> {
+                TransferBody body = TransferBody.read(reader);
+                JointSignatures joint = readSignatures(reader, version, body.sender());
+                yield new CoinTransaction(body, reader.copyFrom(start), joint);
+            }
+            case AssetTransaction.VERSION, AssetTransaction.JOINT_VERSION -> {
+                AssetBody body = AssetBody.read(reader);
+                JointSignatures joint = readSignatures(reader, version, body.sender());
+                yield new AssetTransaction(body, reader.copyFrom(start), joint);
+            }
             default ->
                 throw new MalformedException(
                         RejectionReason.UNKNOWN_VERSION,
-                        "transaction version " + version + " is unknown; coins use version 1 and assets version 2");
+                        "transaction version " + version + " is unknown; coins use version 1 and assets version 2,"
+                                + " or 3 and 4 from a joint account");
         };
     }
 
-    private static byte[] signed(ByteReader reader, int start) {
-        reader.skip(Signature.LENGTH);
-        return reader.copyFrom(start);
+    private static boolean isJoint(int version) {
+        return version == CoinTransaction.JOINT_VERSION || version == AssetTransaction.JOINT_VERSION;
     }
 
-    /** Appends the signature to the bytes before it, and decodes the result. */
-    static Transaction join(byte[] unsigned, Signature signature) {
-        return decode(new ByteWriter(unsigned.length + Signature.LENGTH)
+    /** Returns null after the single signature of an ordinary account. */
+    private static @Nullable JointSignatures readSignatures(ByteReader reader, int version, PublicKey sender) {
+        if (!isJoint(version)) {
+            reader.skip(Signature.LENGTH);
+            return null;
+        }
+        JointSignatures joint = JointSignatures.read(reader);
+        // R-J2: the policy is the sender's.
+        if (!joint.policy().account().equals(sender)) {
+            throw new MalformedException(RejectionReason.INVALID_POLICY, "the policy is not that of the sender");
+        }
+        return joint;
+    }
+
+    /** Appends the signature or signatures to the bytes before them, and decodes the result. */
+    static Transaction join(byte[] unsigned, byte[] signatures) {
+        return decode(new ByteWriter(unsigned.length + signatures.length)
                 .writeBytes(unsigned)
-                .writeBytes(signature.toBytes())
+                .writeBytes(signatures)
                 .toBytes());
     }
 
@@ -89,11 +118,20 @@ public abstract sealed class Transaction permits CoinTransaction, AssetTransacti
         if (bytes.length - offset < SMALLEST_BYTES) {
             return OptionalInt.empty();
         }
-        return switch (bytes[offset]) {
-            case CoinTransaction.VERSION -> TransferBody.sizeAt(bytes, offset);
-            case AssetTransaction.VERSION -> AssetBody.sizeAt(bytes, offset);
+        OptionalInt unsigned = switch (bytes[offset]) {
+            case CoinTransaction.VERSION, CoinTransaction.JOINT_VERSION -> TransferBody.unsignedSizeAt(bytes, offset);
+            case AssetTransaction.VERSION, AssetTransaction.JOINT_VERSION -> AssetBody.unsignedSizeAt(bytes, offset);
             default -> OptionalInt.empty();
         };
+        if (unsigned.isEmpty()) {
+            return unsigned;
+        }
+        int end = offset + unsigned.getAsInt();
+        OptionalInt signatures =
+                isJoint(bytes[offset]) ? JointSignatures.sizeAt(bytes, end) : OptionalInt.of(Signature.LENGTH);
+        return signatures.isPresent() && signatures.getAsInt() <= bytes.length - end
+                ? OptionalInt.of(unsigned.getAsInt() + signatures.getAsInt())
+                : OptionalInt.empty();
     }
 
     public final void write(ByteWriter writer) {
@@ -131,6 +169,12 @@ public abstract sealed class Transaction permits CoinTransaction, AssetTransacti
     /** Its deadline in words, such as {@code height 120}. */
     public abstract String deadline();
 
+    /** The policy and the signatures, if the sender is a joint account. */
+    public final Optional<JointSignatures> joint() {
+        return Optional.ofNullable(joint);
+    }
+
+    /** The last 64 bytes: the sender's signature, or that of a joint account's last signer. */
     public final Signature signature() {
         return Signature.of(encoded, encoded.length - Signature.LENGTH);
     }
@@ -143,14 +187,17 @@ public abstract sealed class Transaction permits CoinTransaction, AssetTransacti
         return isSignedFor(network, Schnorr::verify);
     }
 
-    /** R-T8: checks the signature with the given verifier. */
+    /** R-T8: checks a single signature with the given verifier, or those of a joint account. */
     public final boolean isSignedFor(BlockHash network, SignatureVerifier verifier) {
-        return verifier.verify(sender(), signedMessage(network), signature());
+        return joint == null
+                ? verifier.verify(sender(), signedMessage(network), signature())
+                : joint.areValidFor(signedMessage(network));
     }
 
     /** The 32 bytes that its signature covers. */
     public final byte[] signedMessage(BlockHash network) {
-        return TransactionDigest.message(network, encoded, encoded.length - Signature.LENGTH);
+        return TransactionDigest.message(
+                network, encoded, encoded.length - (joint == null ? Signature.LENGTH : joint.size()));
     }
 
     @Override

@@ -7,6 +7,7 @@ import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PrivateKey;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.crypto.Signature;
+import dev.rensa.protocol.joint.JointSignatures;
 import dev.rensa.protocol.money.Amount;
 import dev.rensa.protocol.verdict.RejectionReason;
 import java.util.OptionalInt;
@@ -55,13 +56,12 @@ public record TransferBody(
         return new TransferBody(networkId, sender, nonce, recipient, amount, fee, reader.readU63(), Memo.read(reader));
     }
 
-    static OptionalInt sizeAt(byte[] bytes, int offset) {
+    /** The bytes before the signature. Empty if a length is out of bounds. */
+    static OptionalInt unsignedSizeAt(byte[] bytes, int offset) {
         int at = offset + MEMO_LENGTH_OFFSET;
         int size = CoinTransaction.MIN_BYTES
                 + ((Byte.toUnsignedInt(bytes[at]) << Byte.SIZE) | Byte.toUnsignedInt(bytes[at + 1]));
-        return size > CoinTransaction.MAX_BYTES || bytes.length - offset < size
-                ? OptionalInt.empty()
-                : OptionalInt.of(size);
+        return size > CoinTransaction.MAX_BYTES ? OptionalInt.empty() : OptionalInt.of(size - Signature.LENGTH);
     }
 
     /** A transfer without fee and memo that never expires. */
@@ -91,9 +91,11 @@ public record TransferBody(
      *     The same bytes give the same transaction
      */
     public CoinTransaction sign(PrivateKey key, BlockHash network, byte[] auxiliaryRandomness) {
-        byte[] unsigned = encode();
-        return (CoinTransaction)
-                Transaction.join(unsigned, TransactionDigest.sign(key, network, unsigned, auxiliaryRandomness));
+        byte[] unsigned = encode(CoinTransaction.VERSION);
+        return (CoinTransaction) Transaction.join(
+                unsigned,
+                TransactionDigest.sign(key, network, unsigned, auxiliaryRandomness)
+                        .toBytes());
     }
 
     /**
@@ -102,13 +104,28 @@ public record TransferBody(
      * @throws MalformedException if a field breaks a rule of form
      */
     public CoinTransaction withSignature(Signature signature) {
-        return (CoinTransaction) Transaction.join(encode(), signature);
+        return (CoinTransaction) Transaction.join(encode(CoinTransaction.VERSION), signature.toBytes());
     }
 
-    private byte[] encode() {
+    /** The 32 bytes that the signers of a joint account sign. */
+    public byte[] jointDigest(BlockHash network) {
+        byte[] unsigned = encode(CoinTransaction.JOINT_VERSION);
+        return TransactionDigest.message(network, unsigned, unsigned.length);
+    }
+
+    /**
+     * Attaches signatures of {@link #jointDigest}. {@link Transaction#isSignedFor} verifies them.
+     *
+     * @throws MalformedException if a field breaks a rule of form, or the policy is not the sender's
+     */
+    public CoinTransaction withSignatures(JointSignatures signatures) {
+        return (CoinTransaction) Transaction.join(encode(CoinTransaction.JOINT_VERSION), signatures.toBytes());
+    }
+
+    private byte[] encode(int version) {
         byte[] memoBytes = Memo.encode(memo);
         return new ByteWriter(CoinTransaction.MIN_BYTES + memoBytes.length)
-                .writeU8(CoinTransaction.VERSION)
+                .writeU8(version)
                 .writeInt(networkId)
                 .writeFixed(sender)
                 .writeU63(nonce)

@@ -58,6 +58,10 @@ public enum RejectionReason {
     NOT_GUARDIAN(49, SENDER),
     REFUND_TOO_LARGE(56, SENDER),
 
+    // Joint accounts.
+    INVALID_POLICY(60, SENDER),
+    WRONG_SIGNERS(61, SENDER),
+
     // Mempool: our own limits.
     ALREADY_KNOWN(50, OURS),
     NONCE_TOO_FAR_AHEAD(51, OURS),

@@ -33,6 +33,7 @@ class TransactionViewTest {
             false,
             null,
             null,
+            null,
             null);
 
     @Test

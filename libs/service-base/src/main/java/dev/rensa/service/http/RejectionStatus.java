@@ -19,6 +19,8 @@ public final class RejectionStatus {
                     MEMO_TOO_LONG,
                     MEMO_NOT_UTF8,
                     INVALID_DEFINITION,
+                    INVALID_POLICY,
+                    WRONG_SIGNERS,
                     TOO_MANY_DECIMALS,
                     MALFORMED_REQUEST -> 400;
             case ADMIN_KEY_REQUIRED, FOREIGN_ORIGIN, NODE_KEY_NOT_ALLOWED, BANNED -> 403;

@@ -1,0 +1,66 @@
+package dev.rensa.protocol.joint;
+
+import dev.rensa.protocol.codec.ByteReader;
+import dev.rensa.protocol.crypto.PrivateKey;
+import dev.rensa.protocol.crypto.Sha256;
+import dev.rensa.protocol.crypto.Signature;
+import fr.acinq.secp256k1.Secp256k1;
+import fr.acinq.secp256k1.Secp256k1Exception;
+import java.util.Arrays;
+import java.util.HexFormat;
+
+/**
+ * ECDSA over secp256k1, by libsecp256k1. Joint accounts use it, because cloud key services and PKCS#11 devices offer no
+ * Schnorr signatures. A signature is {@code r ‖ s}, 32 bytes each.
+ */
+public final class Ecdsa {
+
+    /** Half the order of the group, rounded down. */
+    private static final byte[] HIGHEST_S =
+            HexFormat.of().parseHex("7fffffffffffffffffffffffffffffff5d576e7357a4501ddfe92f46681b20a0");
+
+    private Ecdsa() {}
+
+    /** The key that verifies the signatures of a secret key. */
+    public static SignerKey keyOf(PrivateKey key) {
+        byte[] secret = key.toBytes();
+        try {
+            Secp256k1 library = Secp256k1.get();
+            return ByteReader.decodeAll(library.pubKeyCompress(library.pubkeyCreate(secret)), SignerKey::read);
+        } finally {
+            Arrays.fill(secret, (byte) 0);
+        }
+    }
+
+    /** Whether the signature is valid, and has the lower of its two values of s. Anybody can compute the higher one. */
+    public static boolean verify(SignerKey key, byte[] digest32, Signature signature) {
+        requireDigest(digest32);
+        byte[] bytes = signature.toBytes();
+        if (Arrays.compareUnsigned(bytes, HIGHEST_S.length, bytes.length, HIGHEST_S, 0, HIGHEST_S.length) > 0) {
+            return false;
+        }
+        try {
+            return Secp256k1.get().verify(bytes, digest32, key.toBytes());
+        } catch (Secp256k1Exception e) {
+            // The lengths are valid, so the key is not on the curve, or r is out of range.
+            return false;
+        }
+    }
+
+    /** Signs with the nonce of RFC 6979, so the same key and digest give the same signature. */
+    public static Signature sign(PrivateKey key, byte[] digest32) {
+        requireDigest(digest32);
+        byte[] secret = key.toBytes();
+        try {
+            return Signature.of(Secp256k1.get().sign(digest32, secret, null));
+        } finally {
+            Arrays.fill(secret, (byte) 0);
+        }
+    }
+
+    private static void requireDigest(byte[] digest32) {
+        if (digest32.length != Sha256.LENGTH) {
+            throw new IllegalArgumentException("expected a digest of 32 bytes, got " + digest32.length);
+        }
+    }
+}
