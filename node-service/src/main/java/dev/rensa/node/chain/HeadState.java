@@ -1,6 +1,7 @@
 package dev.rensa.node.chain;
 
 import dev.rensa.node.chain.asset.AssetIndex;
+import dev.rensa.node.chain.asset.HoldIndex;
 import dev.rensa.node.chain.asset.Redemptions;
 import dev.rensa.node.chain.asset.SaleReversals;
 import dev.rensa.node.chain.asset.ShopFigures;
@@ -12,9 +13,11 @@ import dev.rensa.node.chain.storage.HeaderRecord;
 import dev.rensa.node.chain.storage.Records;
 import dev.rensa.node.chain.storage.StorageException;
 import dev.rensa.node.chain.storage.StorageReader;
+import dev.rensa.protocol.api.hold.HoldQuery;
 import dev.rensa.protocol.asset.AssetId;
 import dev.rensa.protocol.asset.Day;
 import dev.rensa.protocol.block.RulesVersion;
+import dev.rensa.protocol.crypto.Hash;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.crypto.TransactionId;
 import dev.rensa.protocol.state.AssetState;
@@ -22,10 +25,13 @@ import dev.rensa.protocol.state.HashedEntry;
 import dev.rensa.protocol.state.StateEntry;
 import dev.rensa.protocol.state.StateKey;
 import dev.rensa.protocol.state.StateReader;
+import dev.rensa.protocol.transaction.HoldTerms;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SequencedMap;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** The head, its state and the indexes of its assets, all from one moment. Valid during {@link ChainView#atHead}. */
@@ -63,6 +69,15 @@ public final class HeadState implements StateReader {
     /** See {@link AssetIndex#holdings}. */
     public List<HashedEntry> holdings(PublicKey holder, @Nullable AssetId asset, byte[] after, int limit) {
         return AssetIndex.holdings(storage, holder, asset, after, limit);
+    }
+
+    public Optional<HoldTerms> hold(Hash id) {
+        return HoldIndex.find(storage, id);
+    }
+
+    /** See {@link HoldIndex#scan}. */
+    public void scanHolds(HoldQuery query, byte[] after, Predicate<HoldTerms> reader) {
+        HoldIndex.scan(storage, query, after, reader);
     }
 
     /** The time of the block whose state this node imported; empty if it began with block 0. */

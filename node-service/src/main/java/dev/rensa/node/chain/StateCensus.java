@@ -13,11 +13,13 @@ import dev.rensa.protocol.state.AccountState;
 import dev.rensa.protocol.state.AssetState;
 import dev.rensa.protocol.state.Lot;
 import dev.rensa.protocol.state.LotKey;
+import dev.rensa.protocol.state.OpenHold;
 import dev.rensa.protocol.state.StateEntry;
+import dev.rensa.protocol.transaction.Leg;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Counts the entries of a state, and checks the totals of each asset against its lots. For one use. */
+/** Counts the entries of a state, and checks the totals of each asset against its lots and holds. For one use. */
 public final class StateCensus {
 
     private final HeadState state;
@@ -64,14 +66,20 @@ public final class StateCensus {
             case AssetState asset -> assets.put(asset.id(), asset);
             case Lot(LotKey key, long amount) -> {
                 lots++;
-                AssetState asset = assets.computeIfAbsent(key.asset(), state::requireAsset);
-                if (!key.lastDay().isBefore(asset.definition().dayAt(timeMillis))) {
-                    unexpired.merge(key.asset(), amount, Long::sum);
-                }
+                add(new Leg(key.asset(), key.lastDay(), amount));
             }
+            case OpenHold hold
+            when !hold.terms().held().isCoins() -> add(hold.terms().held());
             default -> {
                 // Calendars are read through their assets.
             }
+        }
+    }
+
+    private void add(Leg points) {
+        AssetState asset = assets.computeIfAbsent(points.asset(), state::requireAsset);
+        if (!points.lastDay().isBefore(asset.definition().dayAt(timeMillis))) {
+            unexpired.merge(points.asset(), points.amount(), Long::sum);
         }
     }
 

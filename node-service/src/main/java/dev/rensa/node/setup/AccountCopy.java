@@ -7,19 +7,25 @@ import dev.rensa.protocol.api.StatusView;
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.codec.ByteReader;
 import dev.rensa.protocol.codec.MalformedException;
+import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.execution.StateOverlay;
 import dev.rensa.protocol.execution.StateTransition;
 import dev.rensa.protocol.genesis.Allocation;
 import dev.rensa.protocol.genesis.Genesis;
 import dev.rensa.protocol.genesis.GenesisDocument;
 import dev.rensa.protocol.genesis.InvalidGenesisException;
+import dev.rensa.protocol.money.Amount;
 import dev.rensa.protocol.state.AccountState;
 import dev.rensa.protocol.state.AssetState;
 import dev.rensa.protocol.state.HashedEntry;
 import dev.rensa.protocol.state.KnownAccount;
 import dev.rensa.protocol.state.KnownAccountKey;
+import dev.rensa.protocol.state.Lot;
+import dev.rensa.protocol.state.LotKey;
+import dev.rensa.protocol.state.OpenHold;
 import dev.rensa.protocol.state.StateEntry;
 import dev.rensa.protocol.state.StateKey;
+import dev.rensa.protocol.transaction.Leg;
 import dev.rensa.transport.NoAnswerException;
 import dev.rensa.transport.NodeAnswer;
 import dev.rensa.transport.NodeConnection;
@@ -68,6 +74,7 @@ record AccountCopy(Genesis genesis, List<Allocation> allocations, List<HashedEnt
                 byte[] page = get(http, "/chain/raw?from=" + next + "&limit=" + Math.min(PAGE_BLOCKS, last - next + 1));
                 next = balances.apply(page, next);
             }
+            balances.releaseHolds();
             return new AccountCopy(genesis, balances.allocations(), balances.assetEntries(), balances.timeMillis);
         } catch (IOException | InvalidGenesisException | MalformedException e) {
             throw new SetupException(node + " does not respond like a node: " + e.getMessage() + ".");
@@ -127,6 +134,27 @@ record AccountCopy(Genesis genesis, List<Allocation> allocations, List<HashedEnt
                 throw new SetupException("The node sent no blocks from height " + first + " on.");
             }
             return height;
+        }
+
+        /** A genesis has no holds, so the copy gives their amounts back to the payers. */
+        void releaseHolds() {
+            for (StateEntry entry : state.changed()) {
+                if (entry instanceof OpenHold hold && hold.isOpen()) {
+                    state.put(hold.stateKey().absent());
+                    credit(hold.terms().payer(), hold.terms().held());
+                }
+            }
+        }
+
+        private void credit(PublicKey payer, Leg held) {
+            if (held.isCoins()) {
+                AccountState account = state.account(payer);
+                state.put(new AccountState(
+                        payer, account.balance().plus(Amount.ofMon(held.amount())), account.nextNonce()));
+            } else {
+                LotKey lot = new LotKey(payer, held.asset(), held.lastDay());
+                state.put(new Lot(lot, state.lot(lot).amount() + held.amount()));
+            }
         }
 
         List<Allocation> allocations() {

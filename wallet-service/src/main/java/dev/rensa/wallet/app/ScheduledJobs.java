@@ -11,6 +11,7 @@ import dev.rensa.wallet.node.Network;
 import dev.rensa.wallet.node.Node;
 import dev.rensa.wallet.node.Nodes;
 import dev.rensa.wallet.payment.ChangeForwarder;
+import dev.rensa.wallet.payment.LateHolds;
 import dev.rensa.wallet.shop.store.ShopBacklog;
 import dev.rensa.wallet.store.DueTimes;
 import dev.rensa.wallet.transfer.tracking.AccountSearch;
@@ -39,6 +40,7 @@ class ScheduledJobs {
     private final VaultOpener opener;
     private final Dispatcher dispatcher;
     private final ChangeForwarder forwarder;
+    private final LateHolds lateHolds;
     private final ShopBacklog backlog;
     private final DueTimes dueTimes;
     private final WalletStore wallets;
@@ -60,6 +62,7 @@ class ScheduledJobs {
             VaultOpener opener,
             Dispatcher dispatcher,
             ChangeForwarder forwarder,
+            LateHolds lateHolds,
             ShopBacklog backlog,
             DueTimes dueTimes,
             WalletStore wallets,
@@ -77,6 +80,7 @@ class ScheduledJobs {
         this.opener = opener;
         this.dispatcher = dispatcher;
         this.forwarder = forwarder;
+        this.lateHolds = lateHolds;
         this.backlog = backlog;
         this.dueTimes = dueTimes;
         this.wallets = wallets;
@@ -148,6 +152,11 @@ class ScheduledJobs {
     @Scheduled(every = "1s", concurrentExecution = Scheduled.ConcurrentExecution.SKIP)
     void serveForwardedChanges() {
         forwardedChanges.run(forwarder::round);
+    }
+
+    @Scheduled(every = "5s", concurrentExecution = Scheduled.ConcurrentExecution.SKIP)
+    void releaseLateHolds() {
+        lateHolds.round();
     }
 
     @Scheduled(every = "5s", concurrentExecution = Scheduled.ConcurrentExecution.SKIP)

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 public record Obstacle(int index, RejectionReason reason, String detail) {
 
     private static final Set<String> RULE_CODES =
-            EnumSet.range(RejectionReason.INSUFFICIENT_FUNDS, RejectionReason.REFUND_TOO_LARGE).stream()
+            EnumSet.range(RejectionReason.INSUFFICIENT_FUNDS, RejectionReason.HOLD_NOT_LATE).stream()
                     .map(RejectionReason::code)
                     .collect(Collectors.toUnmodifiableSet());
 

@@ -8,6 +8,8 @@ import dev.rensa.protocol.transaction.AssetOperation;
 import dev.rensa.protocol.transaction.AssetOperation.Issue;
 import dev.rensa.protocol.transaction.AssetOperation.Movement;
 import dev.rensa.protocol.transaction.AssetOperation.Refund;
+import dev.rensa.protocol.transaction.HoldOperation;
+import dev.rensa.protocol.transaction.HoldTerms;
 import java.math.BigInteger;
 import java.util.HashMap;
 import java.util.List;
@@ -22,6 +24,7 @@ public final class OpenOperations {
 
     private final Map<LotKey, BigInteger> debits = new HashMap<>();
     private final Map<AssetId, BigInteger> issued = new HashMap<>();
+    private final Map<HoldTerms, BigInteger> endingHolds = new HashMap<>();
 
     public void add(PublicKey sender, List<AssetOperation> operations) {
         count(sender, operations, 1);
@@ -37,6 +40,11 @@ public final class OpenOperations {
         return capped(debits.get(lot));
     }
 
+    /** Whether an open transfer takes or releases a hold. */
+    boolean ends(HoldTerms hold) {
+        return endingHolds.containsKey(hold);
+    }
+
     long issued(AssetId asset) {
         return capped(issued.get(asset));
     }
@@ -45,6 +53,9 @@ public final class OpenOperations {
         for (AssetOperation operation : operations) {
             if (operation instanceof Issue || operation instanceof Refund) {
                 change(issued, operation.asset(), sign * ((Movement) operation).amount());
+            }
+            if (operation instanceof HoldOperation hold && !(hold instanceof HoldOperation.Place)) {
+                change(endingHolds, hold.terms(), sign);
             }
             for (LotChange change : LotChange.of(operation, sender)) {
                 if (change.change() < 0) {

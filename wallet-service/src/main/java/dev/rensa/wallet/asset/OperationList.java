@@ -11,6 +11,7 @@ import dev.rensa.protocol.transaction.AssetOperation.Certify;
 import dev.rensa.protocol.transaction.AssetOperation.Clear;
 import dev.rensa.protocol.transaction.AssetOperation.Movement;
 import dev.rensa.protocol.transaction.AssetOperation.Reclaim;
+import dev.rensa.protocol.transaction.HoldOperation;
 import dev.rensa.protocol.transaction.ShopMark;
 import dev.rensa.protocol.verdict.Rejection;
 import java.util.ArrayList;
@@ -117,6 +118,11 @@ public record OperationList(
 
     /** The other account that an operation concerns: whose lot or standing it changes, or else who receives. */
     public static PublicKey counterparty(AssetOperation operation, PublicKey sender) {
+        if (operation instanceof HoldOperation hold) {
+            return hold.terms().payer().equals(sender)
+                    ? hold.terms().payee()
+                    : hold.terms().payer();
+        }
         return OperationView.holderOf(operation)
                 .or(() -> OperationView.recipientOf(operation))
                 .orElse(sender);
@@ -159,6 +165,9 @@ public record OperationList(
 
     /** How many operations at the start of a list carry out a requested one. Their last days ascend. */
     private static int leading(AssetOperation operation, List<AssetOperation> signed) {
+        if (operation instanceof HoldOperation hold) {
+            return !signed.isEmpty() && RequestedHolds.isPaidBy(hold, signed.getFirst()) ? 1 : 0;
+        }
         if (!(operation instanceof Movement movement)) {
             return !signed.isEmpty() && isAlike(operation, signed.getFirst()) ? 1 : 0;
         }

@@ -24,6 +24,8 @@ import dev.rensa.protocol.transaction.AssetOperation.Redeem;
 import dev.rensa.protocol.transaction.AssetOperation.Refund;
 import dev.rensa.protocol.transaction.AssetOperation.Revoke;
 import dev.rensa.protocol.transaction.AssetOperation.Send;
+import dev.rensa.protocol.transaction.HoldOperation;
+import dev.rensa.protocol.transaction.HoldTerms;
 import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.protocol.verdict.Rejection;
 import dev.rensa.protocol.verdict.RejectionReason;
@@ -35,6 +37,7 @@ import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -149,6 +152,9 @@ public final class OperationPlanner {
 
     private Optional<Rejection> plan(OperationList list, int index, List<AssetOperation> planned) {
         AssetOperation requested = list.requested().get(index);
+        if (requested instanceof HoldOperation hold) {
+            return planHold(hold, list, planned);
+        }
         List<AssetOperation> parts = switch (requested) {
             case Issue _, Revoke _ -> List.of(requested);
             case Refund _ -> returnedLots(list, index);
@@ -162,15 +168,44 @@ public final class OperationPlanner {
                 List.of(new Certify(it.asset(), it.day(), totals(it).orElse(Placeholders.NO_TOTALS), it.memo()));
             default -> List.of(requested);
         };
+        return add(parts, planned)
+                .map(why -> why.reason() == RejectionReason.INSUFFICIENT_LOT && requested instanceof Movement movement
+                        ? shortage(movement, list.definition(requested.asset()))
+                        : why);
+    }
+
+    /** Adds operations to a plan, unless the rules refuse them. */
+    private Optional<Rejection> add(List<AssetOperation> parts, List<AssetOperation> planned) {
         Optional<Rejection> broken =
                 state.atomically(() -> applyAll(parts).or(() -> checkSender()).or(() -> checkRoom(planned, parts)));
         if (broken.isEmpty()) {
             planned.addAll(parts);
-        } else if (broken.get().reason() == RejectionReason.INSUFFICIENT_LOT
-                && requested instanceof Movement movement) {
-            return Optional.of(shortage(movement, list.definition(requested.asset())));
         }
         return broken;
+    }
+
+    private Optional<Rejection> planHold(HoldOperation requested, OperationList list, List<AssetOperation> planned) {
+        if (!(requested instanceof HoldOperation.Place(HoldTerms asked))) {
+            return add(List.of(requested), planned).map(OperationPlanner::asShortage);
+        }
+        HoldTerms terms = RequestedHolds.datedAt(asked, initial.timeMillis());
+        if (!RequestedHolds.lacksLot(terms)) {
+            return add(List.of(new HoldOperation.Place(terms)), planned).map(OperationPlanner::asShortage);
+        }
+        Map<Day, Long> amounts = new TreeMap<>();
+        lots.stream()
+                .filter(lot -> lot.holder().equals(terms.payer()) && lot.asset().equals(requested.asset()))
+                .forEach(lot -> amounts.put(lot.lastDay(), state.lot(lot).amount()));
+        HoldPlanner choice = new HoldPlanner(terms, list.definition(requested.asset()), initial.timeMillis(), amounts);
+        return add(List.of(new HoldOperation.Place(choice.plan())), planned)
+                .map(why -> why.reason() == RejectionReason.INSUFFICIENT_LOT ? choice.shortage() : why);
+    }
+
+    /** Clients get one code for a lack of coins and of points. */
+    private static Rejection asShortage(Rejection why) {
+        return why.reason() == RejectionReason.INSUFFICIENT_LOT
+                ? new Rejection(RejectionReason.INSUFFICIENT_FUNDS, why.detail())
+                : why;
     }
 
     /** The lots of a refund were chosen from its sale, so only those that have expired change. */

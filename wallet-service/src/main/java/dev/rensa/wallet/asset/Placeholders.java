@@ -15,6 +15,12 @@ public final class Placeholders {
     /** The last day of an issue that is to get the default validity of its asset. No request can name this day. */
     public static final Day DEFAULT_LAST_DAY = new Day(0);
 
+    /** The last day of held points whose lot the wallet chooses. No request can name this day. */
+    public static final Day ANY_LOT = DEFAULT_LAST_DAY;
+
+    /** The salt of a hold in the hash of its request. The preparer draws the real one. */
+    public static final long NO_SALT = 0;
+
     /** The amount of a reclaim that takes all unexpired lots. */
     public static final long EVERYTHING = Long.MAX_VALUE;
 

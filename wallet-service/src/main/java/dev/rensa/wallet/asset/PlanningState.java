@@ -6,6 +6,7 @@ import dev.rensa.protocol.asset.Day;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.state.AssetKey;
 import dev.rensa.protocol.state.AssetState;
+import dev.rensa.protocol.state.HoldKey;
 import dev.rensa.protocol.state.Lot;
 import dev.rensa.protocol.state.LotKey;
 import dev.rensa.protocol.state.Standing;
@@ -28,7 +29,7 @@ import java.util.NavigableMap;
  * @param maxBytes of one transaction on this network
  * @param assets those that exist, with totals from which refunds and revocations are subtracted. For sends and
  *     redemptions, only the definitions are reliable
- * @param details their guardians, and their sums of reversals. What has expired counts as revoked there, so a cap needs no
+ * @param details the open holds that are named, the guardians of the assets, and their sums of reversals. What has expired counts as revoked there, so a cap needs no
  *     calendar
  * @param lots of the sender, and of the holders from whom it reclaims or revokes
  * @param standings of the accounts that were asked for. Other accounts count as members that are not frozen
@@ -65,6 +66,7 @@ public record PlanningState(
         return key -> switch (key) {
             case LotKey lot -> new Lot(lot, Math.max(0, lots.getOrDefault(lot, 0L) - open.debit(lot)));
             case StandingKey standing -> standings.getOrDefault(standing, new Standing(standing, true, false));
+            case HoldKey hold when open.ends(hold.terms()) -> hold.absent();
             case AssetKey asset -> asset(asset, open);
             case SymbolKey symbol ->
                 assets.values().stream()

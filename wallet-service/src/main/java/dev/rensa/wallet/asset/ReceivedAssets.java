@@ -11,6 +11,7 @@ import dev.rensa.protocol.crypto.TransactionId;
 import dev.rensa.protocol.transaction.AssetOperation;
 import dev.rensa.protocol.transaction.AssetOperation.Movement;
 import dev.rensa.protocol.transaction.AssetTransaction;
+import dev.rensa.protocol.transaction.HoldOperation;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -20,7 +21,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The operations of one transaction that pay an account, take from it, or name it as the shop.
+ * The operations of one transaction that pay an account, take from it, name it as the shop, or concern its hold.
  *
  * @param definitions of their assets
  */
@@ -36,20 +37,27 @@ public record ReceivedAssets(
     public static Map<PublicKey, List<AssetOperation>> byAccount(AssetTransaction transaction) {
         Map<PublicKey, List<AssetOperation>> concerned = new LinkedHashMap<>();
         for (AssetOperation operation : transaction.operations()) {
-            if (operation instanceof Movement) {
+            accountsOf(operation)
+                    .distinct()
+                    .filter(account -> !account.equals(transaction.sender()))
+                    .forEach(account -> concerned
+                            .computeIfAbsent(account, _ -> new ArrayList<>())
+                            .add(operation));
+        }
+        return concerned;
+    }
+
+    private static Stream<PublicKey> accountsOf(AssetOperation operation) {
+        return switch (operation) {
+            case Movement _ ->
                 Stream.of(
                                 OperationView.holderOf(operation),
                                 OperationView.recipientOf(operation),
                                 OperationView.shopOf(operation))
-                        .flatMap(Optional::stream)
-                        .distinct()
-                        .filter(account -> !account.equals(transaction.sender()))
-                        .forEach(account -> concerned
-                                .computeIfAbsent(account, _ -> new ArrayList<>())
-                                .add(operation));
-            }
-        }
-        return concerned;
+                        .flatMap(Optional::stream);
+            case HoldOperation it -> Stream.of(it.terms().payer(), it.terms().payee());
+            default -> Stream.empty();
+        };
     }
 
     /** The id of the received payment. One transaction can pay many accounts of a wallet. */

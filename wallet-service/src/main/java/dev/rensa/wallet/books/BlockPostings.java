@@ -13,6 +13,9 @@ import dev.rensa.protocol.state.StateEntry;
 import dev.rensa.protocol.transaction.AssetOperation;
 import dev.rensa.protocol.transaction.AssetTransaction;
 import dev.rensa.protocol.transaction.CoinTransaction;
+import dev.rensa.protocol.transaction.HoldOperation;
+import dev.rensa.protocol.transaction.HoldTerms;
+import dev.rensa.protocol.transaction.Leg;
 import dev.rensa.protocol.transaction.ShopMark;
 import dev.rensa.protocol.transaction.Transaction;
 import java.util.ArrayList;
@@ -63,6 +66,8 @@ final class BlockPostings {
             for (AssetOperation operation : assets.operations()) {
                 if (operation instanceof AssetOperation.Movement movement) {
                     LotChange.of(movement, assets.sender()).forEach(change -> add(assets, movement, change));
+                } else if (operation instanceof HoldOperation hold) {
+                    hold.changes().forEach(change -> add(assets, hold.terms(), change));
                 }
             }
         }
@@ -73,8 +78,12 @@ final class BlockPostings {
         TransactionId id = transaction.id();
         String memo = transaction instanceof CoinTransaction coin ? coin.memo() : "";
         switch (effect) {
-            case Effect.Credit credit ->
-                add(book, EntryKind.PAYMENT, credit.changeMon(), transaction.sender(), id, memo);
+            case Effect.Credit credit -> {
+                // The coins of holds are posted with their operations.
+                if (transaction instanceof CoinTransaction) {
+                    add(book, EntryKind.PAYMENT, credit.changeMon(), transaction.sender(), id, memo);
+                }
+            }
             case Effect.Debit debit -> {
                 if (transaction instanceof CoinTransaction coin) {
                     add(book, EntryKind.PAYMENT, -debit.amount().mon(), coin.recipient(), id, memo);
@@ -98,6 +107,19 @@ final class BlockPostings {
         PublicKey other = change.change() < 0 ? parties.to() : parties.from();
         String memo = ShopMark.plainMemo(movement);
         add(BookKey.of(change.lot()), parties.kind(), change.change(), other, transaction.id(), memo);
+    }
+
+    private void add(Transaction transaction, HoldTerms terms, HoldOperation.Change change) {
+        Leg leg = change.leg();
+        BookKey book = new BookKey(change.account(), leg.isCoins() ? null : leg.asset(), leg.lastDay());
+        EntryKind kind = switch (change.cause()) {
+            case HELD -> EntryKind.HOLD;
+            case TAKEN -> EntryKind.TAKE;
+            case RETURNED -> EntryKind.RELEASE;
+            case PRICE -> EntryKind.PRICE;
+        };
+        PublicKey other = change.account().equals(terms.payer()) ? terms.payee() : terms.payer();
+        add(book, kind, change.amount(), other, transaction.id(), terms.memo());
     }
 
     private void add(

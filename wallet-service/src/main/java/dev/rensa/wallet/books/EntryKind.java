@@ -19,7 +19,15 @@ public enum EntryKind {
     /** What was left of a lot at the end of its last day. */
     EXPIRY(9),
     REFUND(10),
-    REVOKE(11);
+    REVOKE(11),
+    /** What the account has reserved for a payee. */
+    HOLD(12),
+    /** What the account has taken from a hold as its payee. */
+    TAKE(13),
+    /** What has returned from a hold: all of it, or what the payee has left. */
+    RELEASE(14),
+    /** The price of an exchange, paid or received. */
+    PRICE(15);
 
     private static final List<EntryKind> ALL = List.of(values());
 

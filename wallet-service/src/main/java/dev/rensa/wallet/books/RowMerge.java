@@ -86,7 +86,8 @@ final class RowMerge {
         if (cursor.advance()) {
             byPlace.add(cursor);
         }
-        // A genesis that was copied from another network can contain lots that have expired.
+        // A genesis that was copied from another network can contain lots that have expired. A late hold can return to
+        // one.
         return entry.atMillis() >= cursor.endMillis
                 ? Optional.empty()
                 : Optional.of(row(cursor, entry.posting(), entry.atMillis()));

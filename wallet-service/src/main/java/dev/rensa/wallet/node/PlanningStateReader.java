@@ -16,6 +16,7 @@ import dev.rensa.protocol.state.AssetState;
 import dev.rensa.protocol.state.Guardian;
 import dev.rensa.protocol.state.GuardianKey;
 import dev.rensa.protocol.state.LotKey;
+import dev.rensa.protocol.state.OpenHold;
 import dev.rensa.protocol.state.ReversalKey;
 import dev.rensa.protocol.state.ReversalSum;
 import dev.rensa.protocol.state.Standing;
@@ -29,6 +30,8 @@ import dev.rensa.protocol.transaction.AssetOperation.Issue;
 import dev.rensa.protocol.transaction.AssetOperation.Movement;
 import dev.rensa.protocol.transaction.AssetOperation.Redeem;
 import dev.rensa.protocol.transaction.AssetOperation.Send;
+import dev.rensa.protocol.transaction.HoldOperation;
+import dev.rensa.protocol.transaction.HoldTerms;
 import dev.rensa.service.node.NodeRefusalException;
 import dev.rensa.service.node.NodeUnavailableException;
 import dev.rensa.wallet.asset.PlanningState;
@@ -43,6 +46,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Reads one {@link PlanningState} from one node. */
@@ -74,9 +78,9 @@ final class PlanningStateReader {
      */
     PlanningState read(PublicKey sender, List<AssetOperation> requested, boolean withRecipients) {
         requested.stream()
-                .map(each -> each instanceof Define it
-                        ? it.definition().symbol()
-                        : each.asset().toHex())
+                .flatMap(each -> each instanceof Define it
+                        ? Stream.of(it.definition().symbol())
+                        : each.assets().stream().map(AssetId::toHex))
                 .distinct()
                 .forEach(this::readAsset);
         return readAccounts(sender, requested, withRecipients);
@@ -176,6 +180,10 @@ final class PlanningStateReader {
         boolean clears = requested.size() == 1 && requested.getFirst() instanceof Issue;
         Set<StandingKey> others = new HashSet<>();
         for (AssetOperation operation : requested) {
+            if (operation instanceof HoldOperation hold) {
+                others.addAll(readHold(hold));
+                continue;
+            }
             AssetState asset = assets.get(operation.asset());
             Optional<StandingKey> recipient = OperationView.recipientOf(operation)
                     .filter(_ -> withRecipients && operation instanceof Movement)
@@ -204,6 +212,22 @@ final class PlanningStateReader {
                         addExpired(answer.getKey(), answer.getValue());
                     }
                 });
+    }
+
+    /** Reads whether a hold is still open, and returns the standings that its rules need. */
+    private List<StandingKey> readHold(HoldOperation operation) {
+        HoldTerms terms = operation.terms();
+        if (!(operation instanceof HoldOperation.Place)) {
+            Holds.find(node, terms.id(), network.addressPrefix())
+                    .map(OpenHold::of)
+                    .ifPresent(hold -> details.put(hold.stateKey(), hold));
+        }
+        return terms.assets().stream()
+                .flatMap(id -> Stream.ofNullable(assets.get(id)))
+                .filter(asset -> asset.definition().is(AssetFlag.CONTROLLABLE)
+                        || asset.definition().is(AssetFlag.MEMBERS_ONLY))
+                .flatMap(asset -> Stream.of(terms.payer(), terms.payee()).map(key -> new StandingKey(key, asset.id())))
+                .toList();
     }
 
     private void addExpired(StandingKey key, LotsView view) {

@@ -9,6 +9,8 @@ import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.money.Amount;
 import dev.rensa.protocol.transaction.AssetOperation;
 import dev.rensa.protocol.transaction.AssetOperation.Issue;
+import dev.rensa.protocol.transaction.HoldOperation;
+import dev.rensa.protocol.transaction.HoldTerms;
 import dev.rensa.protocol.transaction.OperationKind;
 import dev.rensa.service.http.ProblemException;
 import dev.rensa.wallet.asset.LinePacker;
@@ -16,6 +18,7 @@ import dev.rensa.wallet.asset.OperationList;
 import dev.rensa.wallet.asset.Placeholders;
 import dev.rensa.wallet.asset.PlanningInput;
 import dev.rensa.wallet.asset.PlanningState;
+import dev.rensa.wallet.asset.RequestedHolds;
 import dev.rensa.wallet.asset.Validity;
 import dev.rensa.wallet.asset.ValidityStore;
 import dev.rensa.wallet.key.Account;
@@ -32,6 +35,7 @@ import dev.rensa.wallet.transfer.Order;
 import dev.rensa.wallet.transfer.PayoutRequest;
 import dev.rensa.wallet.transfer.TransferRequest;
 import jakarta.inject.Singleton;
+import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -55,6 +59,7 @@ public final class AssetPreparer {
     private final RefundPreparer refunds;
     private final FeeChoice fees;
     private final Deadlines deadlines;
+    private final SecureRandom random = new SecureRandom();
 
     public AssetPreparer(
             Nodes nodes,
@@ -86,6 +91,7 @@ public final class AssetPreparer {
         PlanningState state = assets.planningState(from.key(), draft.operations(), true);
         List<AssetOperation> marked = draft.operations().stream()
                 .map(each -> RevocationMarks.add(each, nodes))
+                .map(this::withSalt)
                 .toList();
         List<AssetOperation> dated = withLastDays(marked, draft.definitions(), draft.validities(), state);
         long deadline = Objects.requireNonNullElse(draft.validUntilMillis(), deadlines.lastLedgerTime(state));
@@ -171,6 +177,13 @@ public final class AssetPreparer {
                             + ": upgrade all nodes, wallets and explorers,"
                             + " then switch with `rensa validators arm`");
         }
+    }
+
+    /** Two holds with equal terms need different ids. */
+    private AssetOperation withSalt(AssetOperation operation) {
+        return operation instanceof HoldOperation.Place(HoldTerms terms)
+                ? new HoldOperation.Place(RequestedHolds.withSalt(terms, random.nextLong()))
+                : operation;
     }
 
     /** Gives issues without a last day that of their asset's default validity. */

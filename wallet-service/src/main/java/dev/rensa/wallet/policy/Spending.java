@@ -5,10 +5,13 @@ import dev.rensa.protocol.asset.AssetDefinition;
 import dev.rensa.protocol.asset.AssetId;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.money.Amount;
+import dev.rensa.protocol.transaction.AssetBody;
 import dev.rensa.protocol.transaction.AssetOperation;
+import dev.rensa.protocol.transaction.HoldOperation;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -34,17 +37,33 @@ public record Spending(List<PublicKey> recipients, long cost, List<AssetSpending
     /** Sums operations by asset. */
     public static Spending of(
             List<AssetOperation> operations, Function<AssetId, AssetDefinition> definitions, Amount fee) {
-        List<PublicKey> recipients = operations.stream()
-                .filter(each -> !paysNobody(each))
-                .flatMap(each -> OperationView.recipientOf(each).stream())
+        List<HoldOperation.Change> debits = operations.stream()
+                .flatMap(each -> each instanceof HoldOperation it ? it.changes().stream() : Stream.empty())
+                .filter(change -> change.amount() < 0)
                 .toList();
+        Stream<AssetSpending> ofHolds = debits.stream()
+                .filter(debit -> !debit.leg().isCoins())
+                .map(debit -> new AssetSpending(definitions.apply(debit.leg().asset()), -debit.amount(), false));
+        List<PublicKey> recipients =
+                operations.stream().flatMap(each -> recipientOf(each).stream()).toList();
         Stream<AssetSpending> assets = operations.stream()
                 .filter(Spending::needsEntry)
                 .map(each -> new AssetSpending(
                         definitions.apply(each.asset()),
                         each instanceof AssetOperation.Movement it ? it.amount() : 0,
                         each instanceof AssetOperation.HandOver || each instanceof AssetOperation.Appoint));
-        return new Spending(recipients, fee.mon(), byAsset(assets));
+        long cost = cappedSum(AssetBody.coinsSpentBy(operations), fee.mon());
+        return new Spending(recipients, cost, byAsset(Stream.concat(assets, ofHolds)));
+    }
+
+    /** A hold pays its payee, and a price pays the payer of its hold. */
+    private static Optional<PublicKey> recipientOf(AssetOperation operation) {
+        return switch (operation) {
+            case HoldOperation.Place it -> Optional.of(it.terms().payee());
+            case HoldOperation.Take it
+            when it.terms().hasPrice() -> Optional.of(it.terms().payer());
+            default -> OperationView.recipientOf(operation).filter(_ -> !paysNobody(operation));
+        };
     }
 
     /** No key exists for the account of zero bytes. Like a revocation, a reclaim to it only takes points away. */
@@ -54,11 +73,11 @@ public record Spending(List<PublicKey> recipients, long cost, List<AssetSpending
 
     /**
      * Whether the policy must list the asset. A new asset cannot be listed yet, a freeze must work at once when a card is
-     * lost, and certifying and clearing move nothing.
+     * lost, and certifying and clearing move nothing. Operations on holds count by what they take from the sender.
      */
     private static boolean needsEntry(AssetOperation operation) {
         return switch (operation.kind()) {
-            case DEFINE, FREEZE, CERTIFY, CLEAR -> false;
+            case DEFINE, FREEZE, CERTIFY, CLEAR, HOLD, TAKE, RELEASE -> false;
             case ISSUE, TRANSFER, REDEEM, RECLAIM, ADMIT, UNFREEZE, HAND_OVER, REFUND, REVOKE, APPOINT -> true;
         };
     }

@@ -114,7 +114,7 @@ public final class IncomeReader {
         return new ReceivedAssets(
                 transaction.id(),
                 operations.stream()
-                        .map(AssetOperation::asset)
+                        .flatMap(each -> each.assets().stream())
                         .distinct()
                         .collect(Collectors.toMap(Function.identity(), definitions)),
                 operations);

@@ -4,7 +4,6 @@ import dev.rensa.protocol.asset.AssetId;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.Hash;
 import dev.rensa.protocol.crypto.PublicKey;
-import dev.rensa.protocol.transaction.AssetOperation;
 import dev.rensa.service.database.Database;
 import dev.rensa.service.database.Sql;
 import dev.rensa.wallet.key.WalletId;
@@ -114,6 +113,6 @@ public final class JdbcPaymentLists implements PaymentLists {
     private Stream<AssetId> assetsOf(TransferId id) {
         return sent.find(id).stream()
                 .flatMap(transfer -> ((Order.Assets) transfer.order()).operations().requested().stream())
-                .map(AssetOperation::asset);
+                .flatMap(operation -> operation.assets().stream());
     }
 }

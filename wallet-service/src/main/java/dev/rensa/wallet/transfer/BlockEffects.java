@@ -6,6 +6,7 @@ import dev.rensa.protocol.state.StandingKey;
 import dev.rensa.protocol.transaction.AssetOperation.Clear;
 import dev.rensa.protocol.transaction.AssetOperation.Redeem;
 import dev.rensa.protocol.transaction.AssetTransaction;
+import dev.rensa.protocol.transaction.HoldOperation;
 import dev.rensa.protocol.transaction.OperationKind;
 import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.wallet.asset.MinedReversal;
@@ -14,6 +15,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * What new blocks show that the database has lost or never knew. It is stored in the same commit as these blocks.
@@ -41,8 +43,15 @@ public record BlockEffects(
             for (Transaction transaction : block.transactions()) {
                 if (transaction instanceof AssetTransaction it) {
                     it.operations().stream()
-                            .filter(each -> !(each instanceof Redeem || each instanceof Clear))
+                            .filter(each ->
+                                    !(each instanceof Redeem || each instanceof Clear || each instanceof HoldOperation))
                             .forEach(each -> credited.addAll(OperationList.counterparties(each, it.sender())));
+                    it.operations().stream()
+                            .flatMap(each ->
+                                    each instanceof HoldOperation hold ? hold.changes().stream() : Stream.empty())
+                            .filter(change ->
+                                    change.amount() > 0 && !change.leg().isCoins())
+                            .forEach(change -> credited.add(change.account()));
                     it.operations().stream()
                             .filter(each -> each.kind() == OperationKind.UNFREEZE)
                             .forEach(each -> unfrozen.add(

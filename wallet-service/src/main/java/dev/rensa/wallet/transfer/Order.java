@@ -126,7 +126,7 @@ public sealed interface Order {
     }
 
     /**
-     * Operations on assets. They cost no coins except the fee.
+     * Operations on assets. They cost no coins except the fee, and those that are held or paid as a price.
      *
      * @param memo of the request. It is not signed, because each operation has a memo of its own
      */
@@ -139,7 +139,9 @@ public sealed interface Order {
 
         @Override
         public Amount cost() {
-            return fee;
+            // A stranger sets a price, and the check of the funds must refuse one that has no sum with the fee.
+            return Amount.ofMon(
+                    Math.min(AssetBody.coinsSpentBy(operations.plan()), Long.MAX_VALUE - fee.mon()) + fee.mon());
         }
 
         @Override

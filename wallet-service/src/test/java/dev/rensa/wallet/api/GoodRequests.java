@@ -73,6 +73,7 @@ final class GoodRequests {
         transfers();
         payouts();
         assets();
+        holds();
         sales();
         approvals();
         others();
@@ -169,6 +170,29 @@ final class GoodRequests {
         good("GET /assets/{asset}/statement", asset, null);
         good("GET /assets/{asset}/statement.csv", asset, null);
         good("GET /genesis", Map.of(), null);
+    }
+
+    private void holds() throws IOException, InterruptedException {
+        JsonNode payee = answer(request("POST /wallets", Map.of(), "{\"label\":\"hotel\"}"), null);
+        String body = "{\"recipient\":\"" + payee.path("address").asText() + "\",\"amount\":5,\"seconds\":2592000}";
+        for (String end : List.of("take", "release")) {
+            Request look = request(
+                    "GET /transfers/{transferId}",
+                    Map.of("transferId", good("POST /wallets/{id}/holds", Map.of("id", "faucet"), body)),
+                    null);
+            Rounds.await().until(() -> {
+                chain.mine();
+                return client.send(look, null).body().contains("\"state\":\"final\"");
+            });
+            Map<String, String> hold = Map.of(
+                    "id",
+                    payee.path("id").asText(),
+                    "holdId",
+                    answer(look, null).at("/operations/0/hold/id").asText());
+            good("GET /wallets/{id}/holds/{holdId}", hold, null);
+            good("POST /wallets/{id}/holds/{holdId}/" + end, hold, "{}");
+        }
+        good("GET /wallets/{id}/holds", Map.of("id", "faucet"), null);
     }
 
     private void sales() throws IOException, InterruptedException {

@@ -94,6 +94,19 @@ public final class NodeParameters {
         Class<? extends Payload>[] payload() default {};
     }
 
+    /** The id of a hold. */
+    @Retention(RetentionPolicy.RUNTIME)
+    @Constraint(validatedBy = {})
+    @Pattern(regexp = TextFormats.HASH, message = TextFormats.HASH_EXPECTED)
+    @Schema(description = "A hold's id, 64 hexadecimal digits", examples = SOME_ID)
+    public @interface HoldId {
+        String message() default "";
+
+        Class<?>[] groups() default {};
+
+        Class<? extends Payload>[] payload() default {};
+    }
+
     /** The key of a node. */
     @Retention(RetentionPolicy.RUNTIME)
     @Constraint(validatedBy = {})

@@ -19,6 +19,9 @@ public final class RulesVersion {
     /** Adds joint accounts. */
     public static final int JOINT = 4;
 
+    /** Holds come with the same version. */
+    public static final int HOLDS = JOINT;
+
     /** The newest rules that this program knows. */
     public static final int NEWEST = JOINT;
 
@@ -33,6 +36,7 @@ public final class RulesVersion {
         return switch (kind) {
             case DEFINE, ISSUE, TRANSFER, REDEEM, ADMIT, FREEZE, UNFREEZE, RECLAIM, HAND_OVER, CLEAR, CERTIFY -> ASSETS;
             case REFUND, REVOKE, APPOINT -> REFUNDS;
+            case HOLD, TAKE, RELEASE -> HOLDS;
         };
     }
 

@@ -52,7 +52,7 @@ public final class CalendarLoad {
     public void add(Transaction transaction) {
         if (transaction instanceof AssetTransaction it) {
             for (AssetOperation operation : it.operations()) {
-                assets.add(operation.asset());
+                assets.addAll(operation.assets());
                 certifications += operation instanceof AssetOperation.Certify ? 1 : 0;
             }
         }

@@ -3,9 +3,13 @@ package dev.rensa.protocol.execution;
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.money.Amount;
+import dev.rensa.protocol.transaction.AssetBody;
+import dev.rensa.protocol.transaction.AssetOperation;
 import dev.rensa.protocol.transaction.AssetTransaction;
 import dev.rensa.protocol.transaction.CoinTransaction;
+import dev.rensa.protocol.transaction.HoldOperation;
 import dev.rensa.protocol.transaction.Transaction;
+import java.util.ArrayList;
 import java.util.List;
 
 /** One change of one account's coins. Effects follow from a transaction or a block alone, without a state. */
@@ -18,8 +22,23 @@ public sealed interface Effect {
                 List.of(
                         new Debit(coin.sender(), coin.amount(), coin.fee()),
                         new Credit(coin.recipient(), coin.amount()));
-            case AssetTransaction _ -> List.of(new Debit(transaction.sender(), Amount.ZERO, transaction.fee()));
+            case AssetTransaction assets -> ofOperations(assets);
         };
+    }
+
+    /** One debit for the fee and for all coins that are held or paid as prices, then the credits of holds that end. */
+    private static List<Effect> ofOperations(AssetTransaction transaction) {
+        List<Effect> effects = new ArrayList<>(1);
+        Amount spent = Amount.ofMon(AssetBody.coinsSpentBy(transaction.operations()));
+        effects.add(new Debit(transaction.sender(), spent, transaction.fee()));
+        for (AssetOperation operation : transaction.operations()) {
+            if (operation instanceof HoldOperation hold) {
+                hold.changes().stream()
+                        .filter(it -> it.leg().isCoins() && it.amount() > 0)
+                        .forEach(it -> effects.add(new Credit(it.account(), Amount.ofMon(it.amount()))));
+            }
+        }
+        return effects;
     }
 
     /**

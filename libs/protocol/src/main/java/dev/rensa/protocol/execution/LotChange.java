@@ -3,17 +3,26 @@ package dev.rensa.protocol.execution;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.state.LotKey;
 import dev.rensa.protocol.transaction.AssetOperation;
+import dev.rensa.protocol.transaction.HoldOperation;
 import java.util.List;
 
 /**
- * One change of a lot that has not expired. It follows from an operation alone, without a state.
+ * One change of a lot. It follows from an operation alone, without a state. The lot has not expired, except when a late
+ * hold is released.
  *
  * @param change signed, in the asset's smallest unit
  */
 public record LotChange(LotKey lot, long change) {
 
-    /** The changes of an operation, a debit before a credit. Only movements have any. */
+    /** The changes of an operation, a debit before a credit. Only movements and holds have any. */
     public static List<LotChange> of(AssetOperation operation, PublicKey sender) {
+        if (operation instanceof HoldOperation hold) {
+            return hold.changes().stream()
+                    .filter(it -> !it.leg().isCoins())
+                    .map(it -> new LotChange(
+                            new LotKey(it.account(), it.leg().asset(), it.leg().lastDay()), it.amount()))
+                    .toList();
+        }
         if (!(operation instanceof AssetOperation.Movement movement)) {
             return List.of();
         }

@@ -33,6 +33,7 @@ import dev.rensa.protocol.transaction.AssetOperation.Refund;
 import dev.rensa.protocol.transaction.AssetOperation.Revoke;
 import dev.rensa.protocol.transaction.AssetOperation.Send;
 import dev.rensa.protocol.transaction.AssetOperation.SetStanding;
+import dev.rensa.protocol.transaction.HoldOperation;
 import dev.rensa.protocol.transaction.OperationKind;
 import dev.rensa.protocol.verdict.Rejection;
 import dev.rensa.protocol.verdict.RejectionReason;
@@ -54,7 +55,7 @@ public final class OperationRules {
     private final Day today;
     private final StateOverlay state;
 
-    private OperationRules(PublicKey sender, AssetState asset, long timeMillis, StateOverlay state) {
+    OperationRules(PublicKey sender, AssetState asset, long timeMillis, StateOverlay state) {
         this.sender = sender;
         this.asset = asset;
         this.definition = asset.definition();
@@ -71,6 +72,9 @@ public final class OperationRules {
         }
         if (RulesVersion.of(operation.kind()) > context.rules()) {
             return Optional.of(needsLaterRules(operation.kind(), context));
+        }
+        if (operation instanceof HoldOperation hold) {
+            return HoldRules.apply(hold, sender, context.timeMillis(), state);
         }
         // R-A6: the asset exists.
         return state.entry(new AssetKey(operation.asset())) instanceof AssetState asset
@@ -102,7 +106,7 @@ public final class OperationRules {
 
     private Optional<Rejection> apply(AssetOperation operation) {
         return switch (operation) {
-            case Define _ -> throw new IllegalArgumentException("a definition has no asset yet");
+            case Define _, HoldOperation _ -> throw new IllegalArgumentException(operation.kind() + " has other rules");
             case Issue it -> requireIssuer().or(() -> issue(it));
             case Send it ->
                 require(AssetFlag.TRANSFERABLE)
@@ -119,6 +123,14 @@ public final class OperationRules {
             case Revoke it -> requireIssuer().or(() -> revoke(it));
             case Appoint it -> appoint(it);
         };
+    }
+
+    /** R-A8 and R-A9 for one leg of a hold. */
+    Optional<Rejection> requireTransferableTo(PublicKey recipient) {
+        return require(AssetFlag.TRANSFERABLE)
+                .or(() -> requireUnfrozen(sender, "sender"))
+                .or(() -> requireUnfrozen(recipient, "recipient"))
+                .or(() -> requireMember(recipient));
     }
 
     /** R-A7: only the issuer issues, changes standings, reclaims, refunds and revokes. */
@@ -240,7 +252,7 @@ public final class OperationRules {
         }
         for (LotChange change : LotChange.of(movement, sender)) {
             Optional<Rejection> broken =
-                    change.change() < 0 ? requireCovered(state.lot(change.lot()), movement) : receive(change.holder());
+                    change.change() < 0 ? requireCovered(change.lot(), movement.amount()) : receive(change.holder());
             if (broken.isPresent()) {
                 return broken;
             }
@@ -249,14 +261,15 @@ public final class OperationRules {
         return Optional.empty();
     }
 
-    private Optional<Rejection> requireCovered(Lot lot, Movement movement) {
-        if (lot.amount() >= movement.amount()) {
+    Optional<Rejection> requireCovered(LotKey key, long amount) {
+        Lot lot = state.lot(key);
+        if (lot.amount() >= amount) {
             return Optional.empty();
         }
-        Day lastDay = movement.lastDay();
+        Day lastDay = key.lastDay();
         return reject(
                 RejectionReason.INSUFFICIENT_LOT,
-                "it needs " + definition.format(movement.amount()) + ", but the lot "
+                "it needs " + definition.format(amount) + ", but the lot "
                         + (lastDay.isNever() ? "without an expiry date" : "with the expiry date " + lastDay) + " has "
                         + definition.format(lot.amount()));
     }

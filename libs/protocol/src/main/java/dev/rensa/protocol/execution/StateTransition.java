@@ -5,10 +5,12 @@ import dev.rensa.protocol.genesis.Genesis;
 import dev.rensa.protocol.money.Amount;
 import dev.rensa.protocol.state.AccountKey;
 import dev.rensa.protocol.state.AccountState;
+import dev.rensa.protocol.state.HoldKey;
 import dev.rensa.protocol.state.StateKey;
 import dev.rensa.protocol.transaction.AssetOperation;
 import dev.rensa.protocol.transaction.AssetTransaction;
 import dev.rensa.protocol.transaction.CoinTransaction;
+import dev.rensa.protocol.transaction.HoldOperation;
 import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.protocol.verdict.Rejection;
 import dev.rensa.protocol.verdict.RejectionReason;
@@ -32,8 +34,11 @@ public final class StateTransition {
                     case CoinTransaction _ -> pay(transaction, effects, state);
                     case AssetTransaction it ->
                         checkSender(it, context, state)
-                                .or(() -> pay(it, effects, state))
-                                .or(() -> operate(it, context, state));
+                                .or(() -> pay(it, effects.subList(0, 1), state))
+                                .or(() -> operate(it, context, state))
+                                // R-O3: the credits of holds count only after the operations have shown that these
+                                // holds exist.
+                                .or(() -> applyEffects(effects.subList(1, effects.size()), state));
                 }));
         return rejection.isEmpty()
                 ? new ExecutionResult.Applied(effects)
@@ -69,7 +74,7 @@ public final class StateTransition {
         });
     }
 
-    /** The keys of the accounts that a block may change, and of the lots that it debits. Keys may repeat. */
+    /** The keys of the accounts that a block may change, of the lots that it debits, and of its holds. Keys may repeat. */
     public static List<StateKey> keysOf(Block block) {
         List<StateKey> keys = new ArrayList<>(2 * block.transactions().size() + 1);
         for (Transaction transaction : block.transactions()) {
@@ -86,6 +91,9 @@ public final class StateTransition {
 
     private static void addLots(AssetTransaction transaction, List<StateKey> keys) {
         for (AssetOperation operation : transaction.operations()) {
+            if (operation instanceof HoldOperation hold) {
+                keys.add(new HoldKey(hold.terms()));
+            }
             for (LotChange change : LotChange.of(operation, transaction.sender())) {
                 if (change.change() < 0) {
                     keys.add(change.lot());
@@ -105,7 +113,11 @@ public final class StateTransition {
     }
 
     private static Optional<Rejection> pay(Transaction transaction, List<Effect> effects, StateOverlay state) {
-        Optional<Rejection> broken = useNonce(transaction, state);
+        return useNonce(transaction, state).or(() -> applyEffects(effects, state));
+    }
+
+    private static Optional<Rejection> applyEffects(List<Effect> effects, StateOverlay state) {
+        Optional<Rejection> broken = Optional.empty();
         for (int i = 0; broken.isEmpty() && i < effects.size(); i++) {
             broken = applyEffect(effects.get(i), state);
         }

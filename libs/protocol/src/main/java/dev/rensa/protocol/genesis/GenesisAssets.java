@@ -15,6 +15,7 @@ import dev.rensa.protocol.state.KnownAccountKey;
 import dev.rensa.protocol.state.Lot;
 import dev.rensa.protocol.state.LotKey;
 import dev.rensa.protocol.state.MixedKeyMap;
+import dev.rensa.protocol.state.OpenHold;
 import dev.rensa.protocol.state.ReversalKey;
 import dev.rensa.protocol.state.ReversalSum;
 import dev.rensa.protocol.state.Standing;
@@ -122,6 +123,7 @@ final class GenesisAssets {
                         isMarked(guardian.account()),
                         booksOf(guardian.stateKey().asset()).asset(),
                         "has a guardian that is not a known account");
+            case OpenHold _ -> throw invalid("must not contain a hold: give its amount to the payer");
             case KnownAccount _, UndefinedAsset _ -> {}
         }
     }

@@ -6,6 +6,7 @@ import dev.rensa.protocol.asset.Day;
 import dev.rensa.protocol.block.BlockHeader;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.genesis.Genesis;
+import dev.rensa.protocol.money.Amount;
 import dev.rensa.protocol.quorum.Validators;
 import dev.rensa.protocol.quorum.Vote;
 import dev.rensa.protocol.text.Printable;
@@ -26,6 +27,9 @@ import dev.rensa.protocol.transaction.AssetOperation.Send;
 import dev.rensa.protocol.transaction.AssetOperation.SetStanding;
 import dev.rensa.protocol.transaction.AssetTransaction;
 import dev.rensa.protocol.transaction.CoinTransaction;
+import dev.rensa.protocol.transaction.HoldOperation;
+import dev.rensa.protocol.transaction.HoldTerms;
+import dev.rensa.protocol.transaction.Leg;
 import dev.rensa.protocol.transaction.Transaction;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -129,7 +133,11 @@ public record ReceiptText(Receipt receipt, Genesis genesis) {
             lines.add(row("operations", "none"));
         }
         for (AssetOperation operation : transaction.operations()) {
-            lines.add(row(operation.kind().code(), describe(operation, receipt.definition(operation.asset()))));
+            if (operation instanceof HoldOperation hold) {
+                addHold(hold, lines);
+            } else {
+                lines.add(row(operation.kind().code(), describe(operation, receipt.definition(operation.asset()))));
+            }
             if (operation instanceof Reversal it && !it.sale().equals(Reversal.NO_SALE)) {
                 lines.add(row("  sale", it.sale().toHex()));
             }
@@ -140,8 +148,47 @@ public record ReceiptText(Receipt receipt, Genesis genesis) {
         receipt.periods().forEach(period -> addStatement(period, lines));
     }
 
+    private void addHold(HoldOperation operation, List<String> lines) {
+        HoldTerms terms = operation.terms();
+        String payer = address(terms.payer());
+        String payee = address(terms.payee());
+        String held = leg(terms.held(), terms.held().amount());
+        String price = leg(terms.price(), terms.price().amount());
+        String kind = operation.kind().code();
+        switch (operation) {
+            case HoldOperation.Place _ -> {
+                lines.add(row(kind, held + " reserved for " + payee + ", not paid"));
+                if (terms.hasPrice()) {
+                    lines.add(row("  asks", price));
+                }
+                lines.add(row(
+                        "  deadline",
+                        Instant.ofEpochMilli(terms.deadlineMillis()).toString()));
+            }
+            case HoldOperation.Take take -> {
+                lines.add(row(kind, leg(terms.held(), take.amount()) + " from " + payer + " to " + payee));
+                if (terms.hasPrice()) {
+                    lines.add(row("  price", price + " from " + payee + " to " + payer));
+                }
+                if (take.amount() < terms.held().amount()) {
+                    lines.add(row("  returned", leg(terms.held(), terms.held().amount() - take.amount())));
+                }
+            }
+            case HoldOperation.Release _ -> lines.add(row(kind, held + " back to " + payer));
+        }
+        lines.add(row("  hold", terms.id().toHex()));
+    }
+
+    private String leg(Leg leg, long amount) {
+        return leg.isCoins()
+                ? Amount.ofMon(amount).toCoins() + " " + Printable.line(genesis.coinSymbol())
+                : receipt.definition(leg.asset()).format(amount)
+                        + (leg.lastDay().isNever() ? "" : " (last day " + leg.lastDay() + ")");
+    }
+
     private String describe(AssetOperation operation, AssetDefinition asset) {
         return switch (operation) {
+            case HoldOperation _ -> throw new IllegalArgumentException("a hold has several rows");
             case Define _ -> properties(asset);
             case Issue it -> movement(it, asset, " to " + address(it.recipient()));
             case Send it -> movement(it, asset, " to " + address(it.recipient()));

@@ -17,7 +17,8 @@ public sealed interface HashedEntry extends StateEntry
                 CalendarSum,
                 KnownAccount,
                 Guardian,
-                ReversalSum {
+                ReversalSum,
+                OpenHold {
 
     /**
      * Reads an entry, which may be empty.
@@ -36,6 +37,7 @@ public sealed interface HashedEntry extends StateEntry
             case KnownAccountKey.KIND -> KnownAccount.read(reader);
             case GuardianKey.KIND -> Guardian.read(reader);
             case ReversalKey.KIND -> ReversalSum.read(reader);
+            case HoldKey.KIND -> OpenHold.read(reader);
             default ->
                 throw new MalformedException(
                         RejectionReason.MALFORMED, "state entries of the kind " + kind + " are unknown");

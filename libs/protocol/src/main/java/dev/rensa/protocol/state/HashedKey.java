@@ -9,7 +9,15 @@ import java.util.Arrays;
  * of one holder or asset over all buckets. The entry's value begins with the name.
  */
 public sealed interface HashedKey extends StateKey
-        permits AssetKey, SymbolKey, LotKey, StandingKey, CalendarKey, KnownAccountKey, GuardianKey, ReversalKey {
+        permits AssetKey,
+                SymbolKey,
+                LotKey,
+                StandingKey,
+                CalendarKey,
+                KnownAccountKey,
+                GuardianKey,
+                ReversalKey,
+                HoldKey {
 
     /** Width in bytes. */
     int BYTES = Sha256.LENGTH + 1;

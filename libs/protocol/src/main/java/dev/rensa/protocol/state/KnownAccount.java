@@ -4,7 +4,7 @@ import dev.rensa.protocol.codec.ByteReader;
 import dev.rensa.protocol.codec.ByteWriter;
 import dev.rensa.protocol.crypto.PublicKey;
 
-/** Marks an account that has received an asset or become an issuer or a guardian. It may send without coins. */
+/** Marks an account that has received an asset, or become an issuer, a guardian or the payee of a hold. It may send without coins. */
 public record KnownAccount(KnownAccountKey stateKey, boolean known) implements HashedEntry {
 
     static KnownAccount read(ByteReader reader) {

@@ -48,7 +48,7 @@ public record AssetBody(
     /**
      * R-A2: checks the number of operations.
      *
-     * @throws MalformedException if there are too many
+     * @throws MalformedException if there are too many, or their coins and the fee have no sum
      */
     public AssetBody {
         if (operations.size() > MAX_OPERATIONS) {
@@ -56,6 +56,35 @@ public record AssetBody(
                     RejectionReason.SIZE_LIMIT, "a transaction has at most " + MAX_OPERATIONS + " operations");
         }
         operations = List.copyOf(operations);
+        if (coinsSpentBy(operations) > Long.MAX_VALUE - fee.mon()) {
+            throw tooManyCoins();
+        }
+    }
+
+    /**
+     * R-O3: the mon that operations take from their sender, for holds and for prices.
+     *
+     * @throws MalformedException if they exceed 2⁶³ − 1
+     */
+    public static long coinsSpentBy(List<AssetOperation> operations) {
+        long mon = 0;
+        for (AssetOperation operation : operations) {
+            Leg paid = switch (operation) {
+                case HoldOperation.Place it -> it.terms().held();
+                case HoldOperation.Take it -> it.terms().price();
+                default -> Leg.NONE;
+            };
+            mon += paid.isCoins() ? paid.amount() : 0;
+            if (mon < 0) {
+                throw tooManyCoins();
+            }
+        }
+        return mon;
+    }
+
+    private static MalformedException tooManyCoins() {
+        return new MalformedException(
+                RejectionReason.AMOUNT_OUT_OF_RANGE, "the coins and the fee together exceed 2^63 - 1 mon");
     }
 
     /** A transaction without fee that never expires. */

@@ -7,12 +7,21 @@ import dev.rensa.protocol.asset.Day;
 import dev.rensa.protocol.codec.ByteWriter;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.crypto.TransactionId;
+import java.util.List;
 
 /**
  * One step of an {@link AssetTransaction}. It names its lot, so its effects follow without a state. Amounts are in the
  * asset's smallest unit, and at least 1.
  */
-public sealed interface AssetOperation {
+public sealed interface AssetOperation
+        permits AssetOperation.Movement,
+                AssetOperation.Define,
+                AssetOperation.SetStanding,
+                AssetOperation.HandOver,
+                AssetOperation.Clear,
+                AssetOperation.Certify,
+                AssetOperation.Appoint,
+                HoldOperation {
 
     /** Bytes of the largest operation, a definition with the longest memo. */
     int MAX_BYTES = 1 + AssetDefinition.MAX_BYTES + Short.BYTES + Memo.MAX_BYTES;
@@ -20,6 +29,11 @@ public sealed interface AssetOperation {
     OperationKind kind();
 
     AssetId asset();
+
+    /** The assets that it names. Only an operation on a hold can name none, or two. */
+    default List<AssetId> assets() {
+        return List.of(asset());
+    }
 
     /** At most 256 bytes of UTF-8. */
     String memo();

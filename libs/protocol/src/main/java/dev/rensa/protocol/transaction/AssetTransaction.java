@@ -8,7 +8,7 @@ import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A signed list of operations on assets: a transaction of version 2. It moves no coins except its fee. */
+/** A signed list of operations on assets: a transaction of version 2. It moves no coins except its fee, and those of holds. */
 public final class AssetTransaction extends Transaction {
 
     public static final int VERSION = 2;
@@ -33,7 +33,10 @@ public final class AssetTransaction extends Transaction {
 
     /** The assets that its operations name, each once, in the order of their first mention. */
     public List<AssetId> assets() {
-        return operations().stream().map(AssetOperation::asset).distinct().toList();
+        return operations().stream()
+                .flatMap(it -> it.assets().stream())
+                .distinct()
+                .toList();
     }
 
     @Override
@@ -58,7 +61,7 @@ public final class AssetTransaction extends Transaction {
 
     @Override
     public Amount cost() {
-        return body.fee();
+        return body.fee().plus(Amount.ofMon(AssetBody.coinsSpentBy(operations())));
     }
 
     /** The latest time of a block that may contain it; 0 means always. */

@@ -24,7 +24,7 @@ import dev.rensa.protocol.transaction.AssetOperation.Send;
 import dev.rensa.protocol.transaction.AssetOperation.SetStanding;
 import dev.rensa.protocol.verdict.RejectionReason;
 
-/** The canonical bytes of an operation: its kind, its fields in the order of the record, and its memo. */
+/** The canonical bytes of an operation: its kind, its fields in the order of the record, and its memo. The memo of a hold is part of its terms. */
 final class OperationCodec {
 
     private OperationCodec() {}
@@ -45,6 +45,9 @@ final class OperationCodec {
                 new Refund(AssetId.read(in), key(in), key(in), sale(in), Day.read(in), amount(in), Memo.read(in));
             case REVOKE -> new Revoke(AssetId.read(in), key(in), sale(in), Day.read(in), amount(in), Memo.read(in));
             case APPOINT -> new Appoint(AssetId.read(in), key(in), Memo.read(in));
+            case HOLD -> new HoldOperation.Place(HoldTerms.read(in));
+            case TAKE -> new HoldOperation.Take(HoldTerms.read(in), in.readU63());
+            case RELEASE -> new HoldOperation.Release(HoldTerms.read(in));
         };
     }
 
@@ -88,8 +91,15 @@ final class OperationCodec {
             case Revoke it ->
                 writeLot(out.writeFixed(it.asset()).writeFixed(it.holder()).writeFixed(it.sale()), it);
             case Appoint it -> out.writeFixed(it.asset()).writeFixed(it.guardian());
+            case HoldOperation.Take it -> {
+                it.terms().write(out);
+                out.writeU63(it.amount());
+            }
+            case HoldOperation it -> it.terms().write(out);
         }
-        out.writeSized16(Memo.encode(operation.memo()));
+        if (!(operation instanceof HoldOperation)) {
+            out.writeSized16(Memo.encode(operation.memo()));
+        }
     }
 
     private static void writeLot(ByteWriter out, Movement movement) {

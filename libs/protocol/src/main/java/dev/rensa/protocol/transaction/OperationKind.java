@@ -21,7 +21,10 @@ public enum OperationKind {
     CERTIFY(11),
     REFUND(12),
     REVOKE(13),
-    APPOINT(14);
+    APPOINT(14),
+    HOLD(15),
+    TAKE(16),
+    RELEASE(17);
 
     private static final List<OperationKind> ALL = List.of(values());
 

@@ -274,6 +274,7 @@ class AssetModelTest {
             case REFUND -> new Refund(id, recipient, holder, Reversal.NO_SALE, day, step.amount(), "");
             case REVOKE -> new Revoke(id, holder, Reversal.NO_SALE, day, step.amount(), "");
             case APPOINT -> new Appoint(id, recipient, "");
+            case HOLD, TAKE, RELEASE -> throw new IllegalArgumentException("the model has no holds");
         };
     }
 

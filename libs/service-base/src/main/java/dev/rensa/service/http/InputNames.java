@@ -18,20 +18,22 @@ final class InputNames {
 
     private static final Set<String> PARAMETERS = names("""
             account address addresses after approvalId asset at attackers before block blocks cardId counterparty
-            customer day dayBegins deleteHistory dryRun forSeconds force from hash height heights id idempotencyKey
-            index keyId kind label last lastDay lastEventId limit memo month name names nodeKey offset order
-            paymentId payoutId payouts points prefer q recoveryId reference sale sender share shop situation start
-            startHeight state time to transfer transferId types unlimited unpaid version wait wallet webhookId zone
+            customer day dayBegins deleteHistory direction dryRun force forSeconds from hash height heights holdId id
+            idempotencyKey index keyId kind label last lastDay lastEventId limit memo month name names nodeKey offset
+            order payee payer paymentId payoutId payouts points prefer q recoveryId reference sale sender share shop
+            situation start startHeight state time to transfer transferId types unlimited unpaid version wait wallet
+            webhookId zone
             """);
 
-    /** The fields of bodies. {@code a}, {@code b} and {@code nonce} are left out, because they also name cache busters. */
+    /** The fields of bodies. {@code a}, {@code b} and {@code nonce} are left out, because they also name cache busters. So is
+     * {@code price}, which programs have sent with their payments since before it had a meaning. */
     private static final Set<String> FIELDS = names("""
             action admits amount approvalAbove assets attackerBlocks behaviour cap card coins confirmations
-            controllable cut days decimals definition delayMillis earnAmount earnQuantity fee file former heal
-            holder honest jitterMillis left lines lossPercent maxCharge maxDay maxEarn maxTransfer membersOnly miner
-            mnemonic monthEnd months networkId node nodeKeys nodes note operations passphrase payAgain quantity raw
-            recipient recipients right role seconds secret seed signature symbol timeMillis transferable urgency url
-            utcOffsetMinutes validUntil validUntilMillis validity walletId wallets words
+            controllable cut days deadlineMillis decimals definition delayMillis earnAmount earnQuantity fee file
+            former heal holder honest jitterMillis left lines lossPercent maxCharge maxDay maxEarn maxTransfer
+            membersOnly miner mnemonic monthEnd months networkId node nodeKeys nodes note operations passphrase
+            payAgain quantity raw recipient recipients right role seconds secret seed signature symbol timeMillis
+            transferable urgency url utcOffsetMinutes validity validUntil validUntilMillis walletId wallets words
             """);
 
     /** Names that select a page, here or in other APIs. */

@@ -7,6 +7,11 @@ import dev.rensa.protocol.api.asset.LotsView;
 import dev.rensa.protocol.api.asset.ReversalsView;
 import dev.rensa.protocol.api.asset.ShopsPage;
 import dev.rensa.protocol.api.asset.StatementView;
+import dev.rensa.protocol.api.hold.HeldList;
+import dev.rensa.protocol.api.hold.HoldView;
+import dev.rensa.protocol.api.hold.HoldsPage;
+import dev.rensa.protocol.crypto.Hash;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -43,6 +48,17 @@ public interface RemoteAssets {
 
     /** The refunds and revocations that name a transaction, whose id is hexadecimal. */
     ReversalsView reversals(String asset, String sale) throws NodeRefusalException;
+
+    /** A page of open holds. {@link dev.rensa.protocol.api.route.HoldApi#holds} explains the parameters. */
+    HoldsPage holds(
+            @Nullable String payer, @Nullable String payee, @Nullable String asset, @Nullable String after, int limit)
+            throws NodeRefusalException;
+
+    /** An open hold; empty if the node knows none with this id. */
+    Optional<HoldView> hold(Hash id);
+
+    /** What accounts have reserved in open holds. */
+    HeldList held(List<String> addresses) throws NodeRefusalException;
 
     /** A page of an account's lots and standings, of one asset or of all. */
     LotsView lots(String address, @Nullable String asset, @Nullable String after, int limit)

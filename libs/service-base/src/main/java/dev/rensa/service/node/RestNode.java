@@ -13,6 +13,9 @@ import dev.rensa.protocol.api.asset.LotsView;
 import dev.rensa.protocol.api.asset.ReversalsView;
 import dev.rensa.protocol.api.asset.ShopsPage;
 import dev.rensa.protocol.api.asset.StatementView;
+import dev.rensa.protocol.api.hold.HeldList;
+import dev.rensa.protocol.api.hold.HoldView;
+import dev.rensa.protocol.api.hold.HoldsPage;
 import dev.rensa.protocol.api.route.HistoryApi;
 import dev.rensa.protocol.api.route.NodeApi;
 import dev.rensa.protocol.api.route.QuorumApi;
@@ -21,6 +24,7 @@ import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.block.BlockHeader;
 import dev.rensa.protocol.codec.ByteReader;
 import dev.rensa.protocol.crypto.BlockHash;
+import dev.rensa.protocol.crypto.Hash;
 import dev.rensa.protocol.crypto.TransactionId;
 import dev.rensa.protocol.genesis.Genesis;
 import dev.rensa.protocol.quorum.Certificate;
@@ -180,6 +184,23 @@ public class RestNode implements ProofSource, RemoteAssets {
     public LotsView lots(String address, @Nullable String asset, @Nullable String after, int limit)
             throws NodeRefusalException {
         return calls.query(() -> api.lots(address, asset, after, limit));
+    }
+
+    @Override
+    public HoldsPage holds(
+            @Nullable String payer, @Nullable String payee, @Nullable String asset, @Nullable String after, int limit)
+            throws NodeRefusalException {
+        return calls.query(() -> api.holds(payer, payee, asset, after, limit));
+    }
+
+    @Override
+    public Optional<HoldView> hold(Hash id) {
+        return calls.find(() -> api.hold(id.toHex()));
+    }
+
+    @Override
+    public HeldList held(List<String> addresses) throws NodeRefusalException {
+        return calls.query(() -> api.held(String.join(",", addresses)));
     }
 
     /** The name becomes part of a path, where a text such as {@code ..} would reach another route. */

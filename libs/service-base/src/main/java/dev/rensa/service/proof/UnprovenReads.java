@@ -9,9 +9,14 @@ import dev.rensa.protocol.api.asset.LotsView;
 import dev.rensa.protocol.api.asset.ReversalsView;
 import dev.rensa.protocol.api.asset.ShopsPage;
 import dev.rensa.protocol.api.asset.StatementView;
+import dev.rensa.protocol.api.hold.HeldList;
+import dev.rensa.protocol.api.hold.HoldView;
+import dev.rensa.protocol.api.hold.HoldsPage;
+import dev.rensa.protocol.crypto.Hash;
 import dev.rensa.service.node.NodeRefusalException;
 import dev.rensa.service.node.RemoteAssets;
 import dev.rensa.service.node.RemoteNode;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -73,6 +78,23 @@ public abstract class UnprovenReads implements RemoteNode, RemoteAssets {
     @Override
     public ReversalsView reversals(String asset, String sale) throws NodeRefusalException {
         return assets.reversals(asset, sale);
+    }
+
+    @Override
+    public HoldsPage holds(
+            @Nullable String payer, @Nullable String payee, @Nullable String asset, @Nullable String after, int limit)
+            throws NodeRefusalException {
+        return assets.holds(payer, payee, asset, after, limit);
+    }
+
+    @Override
+    public Optional<HoldView> hold(Hash id) {
+        return assets.hold(id);
+    }
+
+    @Override
+    public HeldList held(List<String> addresses) throws NodeRefusalException {
+        return assets.held(addresses);
     }
 
     @Override

@@ -345,7 +345,7 @@ public final class AssetAnswers {
                 holder, require(name).id(), lastDay.equals("never") ? Day.NEVER : DayRange.day("lastDay", lastDay));
     }
 
-    private AssetState require(String name) {
+    AssetState require(String name) {
         Optional<AssetState> asset =
                 name.matches(TextFormats.HASH) ? state.asset(AssetId.fromHex(name)) : state.asset(name);
         // The reason has another status when a transaction is refused for it.

@@ -13,6 +13,7 @@ import dev.rensa.protocol.state.HashedEntry;
 import dev.rensa.protocol.state.HashedKey;
 import dev.rensa.protocol.state.Lot;
 import dev.rensa.protocol.state.LotKey;
+import dev.rensa.protocol.state.OpenHold;
 import dev.rensa.protocol.state.Standing;
 import dev.rensa.protocol.state.StandingKey;
 import dev.rensa.protocol.state.StateEntry;
@@ -23,7 +24,7 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Copies of lots, standings and symbols under keys that can be listed in order. */
+/** Copies of lots, standings, symbols and holds under keys that can be listed in order. */
 public final class AssetIndex {
 
     /** The table of all indexes of assets. Its other keys are ASCII. */
@@ -50,7 +51,7 @@ public final class AssetIndex {
 
     /** The first key of all indexes. */
     public static byte[] firstKey() {
-        return new byte[] {(byte) HOLDINGS};
+        return new byte[] {(byte) HoldIndex.HOLDS};
     }
 
     /** The first key after the indexes that follow from the state alone. The later ones follow from blocks. */
@@ -70,6 +71,7 @@ public final class AssetIndex {
                 case Lot lot -> stage(holdingKey(lot.stateKey()), lot, batch);
                 case Standing standing -> stage(holdingKey(standing.stateKey()), standing, batch);
                 case SymbolState symbol -> stage(symbolKey(symbol.stateKey().symbol()), symbol, batch);
+                case OpenHold hold -> HoldIndex.stage(hold, batch);
                 default -> {
                     // Other entries are read only by their keys.
                 }
@@ -167,7 +169,7 @@ public final class AssetIndex {
     }
 
     /** The first key after this one. */
-    private static byte[] next(byte[] key) {
+    static byte[] next(byte[] key) {
         return Arrays.copyOf(key, key.length + 1);
     }
 

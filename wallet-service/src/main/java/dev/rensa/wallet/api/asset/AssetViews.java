@@ -39,7 +39,9 @@ public final class AssetViews {
             @Schema(examples = "sale") String shownAs,
             String shownMemo,
             @Nullable String earnedAt,
-            boolean secondary) {}
+            boolean secondary,
+            HoldViews.@Nullable WalletHoldView hold,
+            HoldViews.@Nullable WalletLegView taken) {}
 
     /** An amount with one last day. */
     @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -58,7 +60,9 @@ public final class AssetViews {
             long available,
             boolean frozen,
             boolean member,
-            List<WalletLotView> lots) {}
+            List<WalletLotView> lots,
+            long held,
+            String heldQuantity) {}
 
     /** The assets of a wallet, by account and symbol. */
     public record HoldingList(List<HoldingView> assets, boolean complete) {}

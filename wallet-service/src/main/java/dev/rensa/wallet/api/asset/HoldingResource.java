@@ -13,6 +13,7 @@ import dev.rensa.wallet.key.Account;
 import dev.rensa.wallet.key.Wallet;
 import dev.rensa.wallet.listing.PaymentLists;
 import dev.rensa.wallet.node.Assets;
+import dev.rensa.wallet.node.Holds;
 import dev.rensa.wallet.node.Nodes;
 import dev.rensa.wallet.policy.SpendingRules;
 import dev.rensa.wallet.transfer.Transfer;
@@ -28,8 +29,11 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.MediaType;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Gatherers;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
@@ -49,6 +53,7 @@ public class HoldingResource {
     private final WalletLookup wallets;
     private final AssetLookup lookup;
     private final Assets assets;
+    private final Holds holds;
     private final Nodes nodes;
     private final TransferStore transfers;
     private final PaymentLists payments;
@@ -58,6 +63,7 @@ public class HoldingResource {
             WalletLookup wallets,
             AssetLookup lookup,
             Assets assets,
+            Holds holds,
             Nodes nodes,
             TransferStore transfers,
             PaymentLists payments,
@@ -65,6 +71,7 @@ public class HoldingResource {
         this.wallets = wallets;
         this.lookup = lookup;
         this.assets = assets;
+        this.holds = holds;
         this.nodes = nodes;
         this.transfers = transfers;
         this.payments = payments;
@@ -91,27 +98,36 @@ public class HoldingResource {
         if (!assets.exist()) {
             return new AssetViews.HoldingList(List.of(), true);
         }
-        List<AssetViews.HoldingList> each = accounts.stream()
-                .gather(Gatherers.mapConcurrent(MAX_AT_ONCE, one -> holdings(one, only)))
+        List<Holds.Sums> reserved =
+                holds.sums(accounts.stream().map(Account::key).toList());
+        List<AssetViews.HoldingList> each = IntStream.range(0, accounts.size())
+                .boxed()
+                .gather(Gatherers.mapConcurrent(MAX_AT_ONCE, i -> holdings(accounts.get(i), only, reserved.get(i))))
                 .toList();
         return new AssetViews.HoldingList(
                 each.stream().flatMap(list -> list.assets().stream()).toList(),
                 each.stream().allMatch(AssetViews.HoldingList::complete));
     }
 
-    private AssetViews.HoldingList holdings(Account account, @Nullable AssetId only) {
+    private AssetViews.HoldingList holdings(Account account, @Nullable AssetId only, Holds.Sums reserved) {
         LotsView all = assets.lots(account.key(), only);
         AssetHoldings held = AssetHoldings.of(
                 all,
                 () -> only == null ? preferred(account) : List.of(only),
                 asset -> assets.lots(account.key(), asset));
         OpenOperations open = held.views().isEmpty() ? new OpenOperations() : open(account.key(), all.nextNonce());
+        Map<AssetId, LotsView> views = new HashMap<>(held.views());
+        // An asset stays in the list while all of it is held.
+        reserved.sums().keySet().stream()
+                .filter(asset -> !asset.isZero() && (only == null || only.equals(asset)))
+                .limit(AssetHoldings.MAX_ASSETS)
+                .forEach(asset -> views.computeIfAbsent(asset, _ -> assets.lots(account.key(), asset)));
         return new AssetViews.HoldingList(
-                held.views().entrySet().stream()
-                        .map(each -> holding(account, each.getKey(), each.getValue(), open))
+                views.entrySet().stream()
+                        .map(each -> holding(account, each.getKey(), each.getValue(), open, reserved.of(each.getKey())))
                         .sorted(Comparator.comparing(AssetViews.HoldingView::symbol))
                         .toList(),
-                held.complete());
+                held.complete() && reserved.complete());
     }
 
     /** The assets that the wallet has chosen itself. */
@@ -136,7 +152,8 @@ public class HoldingResource {
         return open;
     }
 
-    private AssetViews.HoldingView holding(Account account, AssetId asset, LotsView view, OpenOperations open) {
+    private AssetViews.HoldingView holding(
+            Account account, AssetId asset, LotsView view, OpenOperations open, long held) {
         String id = asset.toHex();
         List<LotsView.LotView> lots = view.lots().stream()
                 .filter(lot -> !lot.expired() && lot.asset().equals(id))
@@ -161,6 +178,8 @@ public class HoldingResource {
                 lots.stream()
                         .map(lot -> new AssetViews.WalletLotView(
                                 lot.lastDay(), lot.amount(), definition.toQuantity(lot.amount())))
-                        .toList());
+                        .toList(),
+                held,
+                definition.toQuantity(held));
     }
 }

@@ -11,6 +11,7 @@ import dev.rensa.protocol.transaction.AssetOperation;
 import dev.rensa.protocol.transaction.AssetOperation.Issue;
 import dev.rensa.protocol.transaction.AssetOperation.Movement;
 import dev.rensa.protocol.transaction.AssetOperation.Revoke;
+import dev.rensa.protocol.transaction.HoldOperation;
 import dev.rensa.protocol.transaction.OperationLabel;
 import dev.rensa.protocol.transaction.ShopMark;
 import dev.rensa.wallet.asset.Obstacle;
@@ -41,7 +42,7 @@ public final class OperationPresenter {
             @Nullable List<AssetViews.WalletOperationView> leftOut) {}
 
     /** Where an operation stands in a payout, and why it is not paid. */
-    private record Remark(
+    record Remark(
             @Nullable Integer line,
             @Nullable String code,
             @Nullable String detail) {}
@@ -66,8 +67,7 @@ public final class OperationPresenter {
             AssetOperation requested = (parts.get(index).isEmpty() ? atMost : list.requested()).get(index);
             boolean isLeftOut = parts.get(index).isEmpty() && !paying.isEmpty();
             Remark remark = remark(list, index, parts.get(index).isEmpty() ? obstacles : List.of(), isLeftOut);
-            (isLeftOut ? leftOut : operations)
-                    .add(view(requested, parts.get(index), list.definition(requested.asset()), remark));
+            (isLeftOut ? leftOut : operations).add(view(requested, parts.get(index), list::definition, remark));
         }
         return new Shown(operations, leftOut.isEmpty() ? null : leftOut);
     }
@@ -93,13 +93,20 @@ public final class OperationPresenter {
     public List<AssetViews.WalletOperationView> show(
             List<AssetOperation> operations, Function<AssetId, AssetDefinition> definitions) {
         return operations.stream()
-                .map(each -> view(each, List.of(each), definitions.apply(each.asset()), new Remark(null, null, null)))
+                .map(each -> view(each, List.of(each), definitions, new Remark(null, null, null)))
                 .toList();
     }
 
     private AssetViews.WalletOperationView view(
-            AssetOperation requested, List<AssetOperation> parts, AssetDefinition definition, Remark remark) {
+            AssetOperation requested,
+            List<AssetOperation> parts,
+            Function<AssetId, AssetDefinition> definitions,
+            Remark remark) {
         AssetOperation first = parts.isEmpty() ? requested : parts.getFirst();
+        if (first instanceof HoldOperation hold) {
+            return new HoldPresenter(prefix, definitions).operation(hold, !parts.isEmpty(), account, remark);
+        }
+        AssetDefinition definition = definitions.apply(requested.asset());
         OperationView plain = OperationView.of(first, prefix);
         OperationLabel label = OperationLabel.of(first);
         List<AssetViews.WalletLotView> lots = parts.stream()
@@ -141,7 +148,9 @@ public final class OperationPresenter {
                 ShopMark.in(first)
                         .map(mark -> new Address(prefix, mark.shop()).toString())
                         .orElse(null),
-                label.secondary());
+                label.secondary(),
+                null,
+                null);
     }
 
     /** A reclaim of everything has the amount of its lots. */

@@ -56,6 +56,10 @@ public final class OperationReader {
 
     private static final Pattern QUANTITY = Pattern.compile("-?[0-9]{1,30}(\\.[0-9]{1,30})?");
 
+    /** The wallet clears lots by itself, and holds have routes of their own. */
+    private static final Set<OperationKind> NOT_IN_LISTS =
+            Set.of(OperationKind.CLEAR, OperationKind.HOLD, OperationKind.TAKE, OperationKind.RELEASE);
+
     private final PublicKey sender;
     private final String prefix;
 
@@ -87,7 +91,7 @@ public final class OperationReader {
             OperationKind kind = Optional.ofNullable(body)
                     .map(AssetBodies.NewOperation::kind)
                     .flatMap(OperationKind::ofCode)
-                    .filter(known -> known != OperationKind.CLEAR)
+                    .filter(known -> !NOT_IN_LISTS.contains(known))
                     .orElseThrow(
                             () -> in(
                                     index,
@@ -161,7 +165,8 @@ public final class OperationReader {
                         units.getAsLong(),
                         memo);
             case APPOINT -> new Appoint(asset, guardian(recipient.get()), memo);
-            case DEFINE, CLEAR -> throw new IllegalArgumentException(kind + " names no asset here");
+            case DEFINE, CLEAR, HOLD, TAKE, RELEASE ->
+                throw new IllegalArgumentException(kind + " names no asset here");
         };
     }
 
@@ -200,6 +205,7 @@ public final class OperationReader {
             case RECLAIM -> Set.of("asset", "holder", "recipient", "amount", "quantity");
             case ADMIT, FREEZE, UNFREEZE, CLEAR -> Set.of("asset", "holder");
             case HAND_OVER, APPOINT -> Set.of("asset", "recipient");
+            case HOLD, TAKE, RELEASE -> Set.of();
             case CERTIFY -> Set.of("asset", "day");
             case REFUND -> Set.of("asset", "sale", "recipient", "amount", "quantity");
             case REVOKE -> Set.of("asset", "holder", "amount", "quantity", "lastDay", "sale");

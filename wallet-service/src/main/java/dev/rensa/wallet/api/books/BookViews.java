@@ -60,7 +60,11 @@ public final class BookViews {
                         "reclaim",
                         "expiry",
                         "refund",
-                        "revoke"
+                        "revoke",
+                        "hold",
+                        "take",
+                        "release",
+                        "price"
                     })
             String kind,
 

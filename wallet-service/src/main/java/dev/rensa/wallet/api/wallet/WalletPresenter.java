@@ -1,10 +1,12 @@
 package dev.rensa.wallet.api.wallet;
 
 import dev.rensa.protocol.api.AccountView;
+import dev.rensa.protocol.asset.AssetId;
 import dev.rensa.protocol.money.Amount;
 import dev.rensa.wallet.api.common.Presenter;
 import dev.rensa.wallet.key.Account;
 import dev.rensa.wallet.key.Wallet;
+import dev.rensa.wallet.node.Holds;
 import jakarta.inject.Singleton;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,17 +23,24 @@ public final class WalletPresenter {
     }
 
     public WalletViews.WalletView wallet(Wallet wallet, @Nullable String mnemonic) {
-        return wallet(wallet, mnemonic, List.of(), null);
+        return wallet(wallet, mnemonic, List.of(), null, null);
     }
 
     /** A wallet with what a node says of each of its accounts, in their order. */
-    WalletViews.WalletView wallet(Wallet wallet, List<AccountView> seen) {
-        return wallet(wallet, null, seen, null);
+    WalletViews.WalletView wallet(Wallet wallet, List<AccountView> seen, List<Holds.Sums> reserved) {
+        Long held = reserved.stream().allMatch(Holds.Sums::complete)
+                ? reserved.stream().map(sums -> sums.of(AssetId.ZERO)).reduce(0L, Math::addExact)
+                : null;
+        return wallet(wallet, null, seen, null, held);
     }
 
     /** The view has no balances if {@code seen} is empty. */
     private WalletViews.WalletView wallet(
-            Wallet wallet, @Nullable String mnemonic, List<AccountView> seen, @Nullable String balanceProblem) {
+            Wallet wallet,
+            @Nullable String mnemonic,
+            List<AccountView> seen,
+            @Nullable String balanceProblem,
+            @Nullable Long held) {
         List<WalletViews.WalletAccountView> accounts = new ArrayList<>();
         for (Account account : wallet.accounts()) {
             accounts.add(account(account, wallet.watchOnly(), seen.isEmpty() ? null : seen.get(accounts.size())));
@@ -54,11 +63,12 @@ public final class WalletPresenter {
                         .reduce(Math::addExact)
                         .orElse(null),
                 balanceProblem,
-                accounts);
+                accounts,
+                held);
     }
 
     WalletViews.WalletView walletWithoutBalance(Wallet wallet, String problem) {
-        return wallet(wallet, null, List.of(), problem);
+        return wallet(wallet, null, List.of(), problem, null);
     }
 
     WalletViews.WalletAccountView account(Account account, boolean watchOnly, @Nullable AccountView seen) {

@@ -4,6 +4,7 @@ import static dev.rensa.wallet.transfer.recovery.RecoveryNeed.COMPLETE_HISTORY;
 import static dev.rensa.wallet.transfer.recovery.RecoveryNeed.NEXT_NONCE;
 import static dev.rensa.wallet.transfer.recovery.RecoveryNeed.REFUSAL;
 
+import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.service.http.ProblemException;
 import dev.rensa.service.node.NodeUnavailableException;
 import dev.rensa.wallet.access.AuditLog;
@@ -21,6 +22,7 @@ import dev.rensa.wallet.key.WalletId;
 import dev.rensa.wallet.key.WalletQuery;
 import dev.rensa.wallet.key.Wallets;
 import dev.rensa.wallet.node.AccountViews;
+import dev.rensa.wallet.node.Holds;
 import dev.rensa.wallet.node.Network;
 import dev.rensa.wallet.node.Nodes;
 import dev.rensa.wallet.problem.WalletProblem;
@@ -72,6 +74,7 @@ public class WalletResource {
     private final Wallets wallets;
     private final WalletLookup lookup;
     private final AccountViews accounts;
+    private final Holds holds;
     private final WalletPresenter presenter;
     private final WalletMaker maker;
     private final Nodes nodes;
@@ -85,6 +88,7 @@ public class WalletResource {
             WalletLookup lookup,
             Wallets wallets,
             AccountViews accounts,
+            Holds holds,
             WalletPresenter presenter,
             Nodes nodes,
             ReceivedStore received,
@@ -100,6 +104,7 @@ public class WalletResource {
         this.received = received;
         this.wallets = wallets;
         this.accounts = accounts;
+        this.holds = holds;
         this.presenter = presenter;
         this.maker = new WalletMaker(wallets, customers, presenter, export);
         this.audit = audit;
@@ -213,9 +218,8 @@ public class WalletResource {
         }
         Wallet wallet = lookup.wallet(id);
         try {
-            return presenter.wallet(
-                    wallet,
-                    accounts.getAll(wallet.accounts().stream().map(Account::key).toList()));
+            List<PublicKey> keys = wallet.accounts().stream().map(Account::key).toList();
+            return presenter.wallet(wallet, accounts.getAll(keys), holds.sums(keys));
         } catch (NodeUnavailableException e) {
             return presenter.walletWithoutBalance(wallet, String.valueOf(e.getMessage()));
         }

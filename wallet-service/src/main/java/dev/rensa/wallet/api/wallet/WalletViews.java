@@ -25,7 +25,8 @@ public final class WalletViews {
             @Nullable String coins,
             @Nullable Long pendingBalance,
             @Nullable String balanceProblem,
-            List<WalletAccountView> accounts) {
+            List<WalletAccountView> accounts,
+            @Nullable Long held) {
 
         public WalletView asReturned() {
             return new WalletView(
@@ -41,7 +42,8 @@ public final class WalletViews {
                     coins,
                     pendingBalance,
                     balanceProblem,
-                    accounts);
+                    accounts,
+                    held);
         }
 
         @Override

@@ -1,19 +1,24 @@
 package dev.rensa.wallet.shop.lostkey;
 
 import dev.rensa.protocol.api.asset.LotsView;
+import dev.rensa.protocol.api.hold.HoldQuery;
 import dev.rensa.protocol.asset.AssetDefinition;
 import dev.rensa.protocol.asset.AssetFlag;
 import dev.rensa.protocol.asset.Day;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.protocol.transaction.AssetOperation;
 import dev.rensa.protocol.transaction.AssetOperation.Reclaim;
 import dev.rensa.protocol.transaction.AssetOperation.SetStanding;
+import dev.rensa.protocol.transaction.HoldOperation;
 import dev.rensa.protocol.transaction.OperationKind;
 import dev.rensa.protocol.verdict.RejectionReason;
 import dev.rensa.service.http.ProblemException;
+import dev.rensa.service.node.NodeUnavailableException;
 import dev.rensa.wallet.asset.Placeholders;
 import dev.rensa.wallet.key.Account;
 import dev.rensa.wallet.node.Assets;
+import dev.rensa.wallet.node.Holds;
 import dev.rensa.wallet.node.Nodes;
 import dev.rensa.wallet.payment.CurrentNetwork;
 import dev.rensa.wallet.problem.WalletProblem;
@@ -21,6 +26,7 @@ import dev.rensa.wallet.shop.order.AssetOrders;
 import dev.rensa.wallet.shop.order.BackgroundOrders;
 import dev.rensa.wallet.shop.order.IssuerAccounts;
 import dev.rensa.wallet.transfer.Acceptance;
+import dev.rensa.wallet.transfer.Order;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferId;
 import dev.rensa.wallet.transfer.TransferRefusedException;
@@ -42,7 +48,7 @@ public final class LostKeyRecoveries {
     /** Lots per transaction. Each lot needs an operation, and some room stays for clearing expired lots. */
     static final int LOTS_AT_ONCE = 50;
 
-    /** The freeze, and enough reclaims for a lot on every possible last day. */
+    /** The freeze, and enough reclaims for a lot on every possible last day. Releases of holds count too. */
     private static final int MAX_STEPS = 1 + Math.ceilDiv(Day.MAX_AHEAD + 2, LOTS_AT_ONCE);
 
     /** Shorter than the time between two rounds, so that each round takes a step. */
@@ -53,6 +59,7 @@ public final class LostKeyRecoveries {
     private final AssetOrders orders;
     private final IssuerAccounts issuers;
     private final Assets assets;
+    private final Holds holds;
     private final Nodes nodes;
     private final Clock clock;
 
@@ -69,6 +76,7 @@ public final class LostKeyRecoveries {
         this.orders = orders;
         this.issuers = issuers;
         this.assets = assets;
+        this.holds = new Holds(nodes, assets);
         this.nodes = nodes;
         this.clock = clock;
     }
@@ -169,45 +177,78 @@ public final class LostKeyRecoveries {
         }
         BackgroundOrders.attempt("recovery " + id, () -> step(progress.recovery(), progress.transfers()))
                 .filter(refusal -> !refusal.code().equals(WalletProblem.IDEMPOTENCY_KEY_REUSED.code()))
+                .filter(refusal -> !refusal.code().equals(RejectionReason.UNKNOWN_HOLD.code()))
                 .ifPresent(refusal -> store.end(id, refusal));
         return find(id).orElseThrow();
     }
 
     private void step(LostKeyRecovery recovery, List<Transfer> done) {
         CurrentNetwork.require(nodes, "the recovery", recovery.network());
-        if (done.isEmpty() || done.getLast().state() != TransferState.FINAL) {
-            Transfer.Reason reason =
-                    done.isEmpty() ? null : done.getLast().status().reason();
+        // A payee can release a hold first, so a release that has failed is no reason to stop.
+        Optional<Transfer> last = done.reversed().stream()
+                .filter(each -> each.state() == TransferState.FINAL || !isRelease(each))
+                .findFirst();
+        if (last.filter(each -> each.state() == TransferState.FINAL).isEmpty()) {
+            Transfer.Reason reason = last.map(each -> each.status().reason()).orElse(null);
             store.end(
                     recovery.id(),
                     Objects.requireNonNullElse(reason, new Transfer.Reason(Transfer.NETWORK_RESET, null)));
             return;
         }
-        LotsView view = assets.lots(
-                recovery.holder(),
-                recovery.asset(),
-                Objects.requireNonNull(done.getLast().height()));
+        long height = Objects.requireNonNull(last.orElseThrow().height());
+        List<AssetOperation> releases = releases(recovery, height);
+        // The lots are read after the holds, so they include a hold that ends meanwhile.
+        LotsView view = assets.lots(recovery.holder(), recovery.asset(), height);
         long units = Assets.unexpired(view, recovery.asset()).values().stream()
                 .limit(LOTS_AT_ONCE)
                 .mapToLong(Long::longValue)
                 .sum();
-        if (units == 0) {
+        if (units == 0 && releases.isEmpty()) {
             store.end(recovery.id(), null);
-        } else if (!Assets.standing(view, recovery.asset()).frozen() || done.size() == MAX_STEPS) {
+        } else if (!Assets.standing(view, recovery.asset()).frozen()) {
             store.end(recovery.id(), new Transfer.Reason("unfrozen", "the account was unfrozen meanwhile"));
+        } else if (done.size() == MAX_STEPS) {
+            store.end(
+                    recovery.id(),
+                    new Transfer.Reason(
+                            RejectionReason.SIZE_LIMIT.code(),
+                            "points are left after the last step: start another recovery"));
+        } else if (releases.isEmpty()) {
+            order(
+                    recovery,
+                    List.of(new Reclaim(
+                            recovery.asset(), recovery.holder(), recovery.recipient(), Placeholders.NO_LOT, units, "")),
+                    done.size());
         } else {
-            reclaim(recovery, units, done.size());
+            order(recovery, releases, done.size());
         }
     }
 
-    private void reclaim(LostKeyRecovery recovery, long units, int step) {
+    private static boolean isRelease(Transfer step) {
+        return step.order() instanceof Order.Assets it
+                && it.operations().requested().getFirst() instanceof HoldOperation;
+    }
+
+    /** Held points must return to the frozen account before they can be reclaimed. */
+    private List<AssetOperation> releases(LostKeyRecovery recovery, long leastHeight) {
+        if (!holds.exist()) {
+            return List.of();
+        }
+        Holds.Page page = holds.page(new HoldQuery(recovery.holder(), null, recovery.asset()), null, LOTS_AT_ONCE);
+        if (page.height() < leastHeight) {
+            throw new NodeUnavailableException("the best node does not have block " + leastHeight + " yet");
+        }
+        return page.holds().stream()
+                .<AssetOperation>map(HoldOperation.Release::new)
+                .toList();
+    }
+
+    private void order(LostKeyRecovery recovery, List<AssetOperation> operations, int step) {
         Account issuer = issuers.of(recovery.asset());
         if (!issuer.wallet().equals(recovery.wallet())) {
             throw new ProblemException(RejectionReason.NOT_ISSUER, "the asset was handed over meanwhile");
         }
-        Reclaim reclaim =
-                new Reclaim(recovery.asset(), recovery.holder(), recovery.recipient(), Placeholders.NO_LOT, units, "");
-        orders.order(issuer, List.of(reclaim), "", recovery.key(step), recovery.actor());
+        orders.order(issuer, operations, "", recovery.key(step), recovery.actor());
     }
 
     /** Continues the recoveries that no request waits for. */

@@ -161,7 +161,8 @@ public final class AssetOrders {
     public PreparedTransfer prepare(
             Account from, List<AssetOperation> operations, String memo, String key, String actor) {
         Map<AssetId, AssetDefinition> definitions = new HashMap<>();
-        operations.forEach(each -> definitions.computeIfAbsent(each.asset(), assets::definition));
+        operations.forEach(
+                each -> each.assets().forEach(asset -> definitions.computeIfAbsent(asset, assets::definition)));
         return preparer.transfer(from, new AssetDraft(operations, definitions, Map.of(), memo, null, null), key, actor);
     }
 }

@@ -28,8 +28,8 @@ import org.jspecify.annotations.Nullable;
 final class PaymentTerms {
     static final String COLUMNS = "counterparty, asset, memo";
 
-    /** The {@code asset} of a transaction without operations. Only coins have NULL there. */
-    private static final byte[] NO_OPERATIONS = {0};
+    /** The {@code asset} of a transaction that names none. Only payments of coins have NULL there. */
+    private static final byte[] NO_ASSET = {0};
 
     private static final int EXPECTED_BYTES = 128;
 
@@ -67,7 +67,7 @@ final class PaymentTerms {
     }
 
     private void add(AssetOperation operation) {
-        assets.add(operation.asset());
+        assets.addAll(operation.assets());
         addMemo(ShopMark.plainMemo(operation));
     }
 
@@ -131,7 +131,7 @@ final class PaymentTerms {
 
     private byte @Nullable [] asset() {
         if (assets.isEmpty()) {
-            return ofAssets ? NO_OPERATIONS : null;
+            return ofAssets ? NO_ASSET : null;
         }
         return assets.getFirst().toBytes();
     }

@@ -114,7 +114,7 @@ public final class TransferRows {
                 transfer.payer().account(),
                 transfer.sender(),
                 transfer.request().kind(),
-                order instanceof Order.Coins coins ? coins.amount().mon() : 0L,
+                order.cost().minus(order.fee()).mon(),
                 order.fee().mon(),
                 order instanceof Order.Coins coins ? coins.expiresAtMillis() : Order.Coins.NO_EXPIRY);
     }

@@ -126,6 +126,18 @@ final class ForgottenCheck implements ForgottenPayments {
     }
 
     @Override
+    public List<Transaction> beforeRefusal(PublicKey sender, PublicKey counterparty, AccountView view) {
+        if (leases.holds(sender)) {
+            nonceSync.apply(sender, view);
+        }
+        boolean mayRefuse = mayRefuse(sender, view);
+        refresh();
+        List<Transaction> found = recognition.forgotten(sender, counterparty);
+        phase.requireNow(mayRefuse || !found.isEmpty());
+        return found;
+    }
+
+    @Override
     public Map<TransferId, ForgottenMatch> compare(List<Transfer> accepted) {
         return recognition.compare(accepted);
     }

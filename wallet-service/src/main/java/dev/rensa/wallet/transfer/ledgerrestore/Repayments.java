@@ -6,6 +6,7 @@ import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.transaction.AssetOperation;
 import dev.rensa.protocol.transaction.AssetOperation.Movement;
+import dev.rensa.protocol.transaction.HoldOperation;
 import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.protocol.verdict.RejectionReason;
 import dev.rensa.service.progress.Task;
@@ -35,6 +36,7 @@ import dev.rensa.wallet.transfer.writer.TransferWriter;
 import dev.rensa.wallet.transfer.writer.WriterState;
 import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -42,6 +44,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jboss.logging.Logger;
 
 /**
@@ -217,12 +220,13 @@ public final class Repayments implements LostPayments {
      */
     private Optional<String> obstacle(Transfer transfer, AccountView view, long ledgerMillis) {
         Transaction transaction = Objects.requireNonNull(transfer.transaction());
+        Optional<String> shortage = Optional.of("the account lacks the coins")
+                .filter(_ -> transaction.fee().isLessThan(transaction.cost())
+                        && transaction.cost().mon() > view.balance()
+                        && transaction.isExpiredAt(view.height() + 1, ledgerMillis)
+                        && hasWaitedEnough(transfer));
         return switch (transfer.order()) {
-            case Order.Coins _ ->
-                Optional.of("the account lacks the coins")
-                        .filter(_ -> transaction.cost().mon() > view.balance()
-                                && transaction.isExpiredAt(view.height() + 1, ledgerMillis)
-                                && hasWaitedEnough(transfer));
+            case Order.Coins _ -> shortage;
             case Order.Assets it ->
                 transfer.paidOperations().stream()
                         .filter(Movement.class::isInstance)
@@ -232,8 +236,22 @@ public final class Repayments implements LostPayments {
                                         it.operations().definition(each.asset()).dayAt(ledgerMillis)))
                         .findFirst()
                         .map(each -> "its expiry date " + each.lastDay() + " has passed")
-                        .or(() -> lostSale(transfer));
+                        .or(() -> lostSale(transfer))
+                        .or(() -> passedDeadline(transfer, ledgerMillis))
+                        .or(() -> shortage);
         };
+    }
+
+    /** Nobody can place or take a hold after its deadline. Both legs of an exchange then stay unpaid. */
+    private static Optional<String> passedDeadline(Transfer transfer, long ledgerMillis) {
+        return transfer.paidOperations().stream()
+                .flatMap(each -> each instanceof HoldOperation hold && !(hold instanceof HoldOperation.Release)
+                        ? Stream.of(hold.terms())
+                        : Stream.empty())
+                .filter(terms -> terms.isLateAt(ledgerMillis))
+                .findFirst()
+                .map(terms ->
+                        "the deadline " + Instant.ofEpochMilli(terms.deadlineMillis()) + " of its hold has passed");
     }
 
     private Optional<String> lostSale(Transfer refund) {

@@ -2,8 +2,10 @@ package dev.rensa.wallet.transfer.ledgerrestore;
 
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.state.StandingKey;
+import dev.rensa.protocol.transaction.AssetBody;
 import dev.rensa.protocol.transaction.AssetOperation;
 import dev.rensa.protocol.transaction.AssetOperation.Movement;
+import dev.rensa.protocol.transaction.HoldOperation;
 import dev.rensa.protocol.transaction.OperationKind;
 import dev.rensa.wallet.asset.EmptyReversal;
 import dev.rensa.wallet.asset.OperationList;
@@ -44,7 +46,7 @@ public final class ReplayOrder {
     private final Map<StandingKey, Long> firstControl = new HashMap<>();
     private final Map<StandingKey, Long> firstUse = new HashMap<>();
 
-    /** The lowest rank among coin transfers, and the lowest rank among asset transfers. */
+    /** The lowest rank among coin transfers, and the lowest rank among asset transfers. A hold counts as both. */
     private final Map<Class<? extends Order>, Long> firstOfKind = new HashMap<>();
 
     public ReplayOrder(List<LostTransfer> lost) {
@@ -64,6 +66,9 @@ public final class ReplayOrder {
     private void add(Transfer transfer, long rank) {
         ranks.put(transfer.id(), rank);
         firstOfKind.merge(transfer.order().getClass(), rank, Math::min);
+        if (transfer.paidOperations().stream().anyMatch(HoldOperation.class::isInstance)) {
+            firstOfKind.merge(Order.Coins.class, rank, Math::min);
+        }
         controlled(transfer).forEach(key -> firstControl.merge(key, rank, Math::min));
         used(transfer).forEach(key -> firstUse.merge(key, rank, Math::min));
     }
@@ -86,7 +91,9 @@ public final class ReplayOrder {
     /** Whether no earlier lost transfer is left that could supply the funds of this transfer. */
     boolean isFirst(Transfer transfer) {
         long rank = rankOf(transfer);
-        return firstOfKind.getOrDefault(transfer.order().getClass(), rank) == rank;
+        boolean needsCoins = AssetBody.coinsSpentBy(transfer.paidOperations()) > 0;
+        return firstOfKind.getOrDefault(transfer.order().getClass(), rank) == rank
+                && (!needsCoins || firstOfKind.getOrDefault(Order.Coins.class, rank) == rank);
     }
 
     private long rankOf(Transfer transfer) {
@@ -106,10 +113,14 @@ public final class ReplayOrder {
 
     private static Stream<StandingKey> used(Transfer transfer) {
         return transfer.paidOperations().stream()
-                .flatMap(each -> accounts(each, transfer.sender()).map(key -> new StandingKey(key, each.asset())));
+                .flatMap(each -> each.assets().stream()
+                        .flatMap(asset -> accounts(each, transfer.sender()).map(key -> new StandingKey(key, asset))));
     }
 
     private static Stream<PublicKey> accounts(AssetOperation operation, PublicKey sender) {
+        if (operation instanceof HoldOperation hold) {
+            return Stream.of(hold.terms().payer(), hold.terms().payee());
+        }
         Stream<PublicKey> moving = operation instanceof Movement
                 ? Stream.concat(Stream.of(sender), OperationList.counterparties(operation, sender).stream())
                 : Stream.empty();

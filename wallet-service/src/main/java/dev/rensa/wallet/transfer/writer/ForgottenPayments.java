@@ -51,6 +51,9 @@ public interface ForgottenPayments {
     /** The forgotten transactions from a sender to a recipient. Refuses with {@code busy} while some may be missing. */
     List<Transaction> between(PublicKey sender, PublicKey recipient, AccountView view);
 
+    /** Like {@link #between} for a caller that refuses its request if it finds nothing. */
+    List<Transaction> beforeRefusal(PublicKey sender, PublicKey counterparty, AccountView view);
+
     /** Compares accepted transfers with the forgotten transactions. The result may omit transfers without a match. */
     Map<TransferId, ForgottenMatch> compare(List<Transfer> accepted);
 

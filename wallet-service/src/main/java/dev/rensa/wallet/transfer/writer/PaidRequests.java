@@ -2,10 +2,13 @@ package dev.rensa.wallet.transfer.writer;
 
 import dev.rensa.protocol.api.AccountView;
 import dev.rensa.protocol.crypto.BlockHash;
+import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.wallet.transfer.PayoutRequest;
 import dev.rensa.wallet.transfer.TransferRequest;
 import dev.rensa.wallet.transfer.recovery.RecoveryPhase;
 import jakarta.inject.Singleton;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -35,6 +38,11 @@ public final class PaidRequests {
     /** The positions of the unpaid orders. */
     public Set<Integer> unpaid(PayoutRequest payout, AccountView view) {
         return ask(payout.network(), admission -> admission.unpaid(payout, view));
+    }
+
+    /** The transactions of a sender with one {@link dev.rensa.wallet.transfer.Counterparties counterparty} that no transfer explains. */
+    public List<Transaction> forgotten(BlockHash network, PublicKey sender, PublicKey counterparty, AccountView view) {
+        return writer.call(network, state -> state.admission().forgotten(sender, counterparty, view));
     }
 
     private Set<Integer> ask(BlockHash network, Function<TransferAdmission, Optional<Set<Integer>>> question) {

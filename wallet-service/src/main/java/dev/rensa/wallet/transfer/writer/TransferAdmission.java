@@ -5,6 +5,7 @@ import dev.rensa.protocol.crypto.Hash;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.money.Amount;
 import dev.rensa.protocol.transaction.AssetOperation.Redeem;
+import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.wallet.asset.OpenOperations;
 import dev.rensa.wallet.asset.OperationList;
 import dev.rensa.wallet.asset.PlanningInput;
@@ -249,6 +250,10 @@ final class TransferAdmission {
 
     Optional<Set<Integer>> unpaid(PayoutRequest payout, AccountView view) {
         return forgottenPayments.unpaid(linesOf(payout), view);
+    }
+
+    List<Transaction> forgotten(PublicKey sender, PublicKey counterparty, AccountView view) {
+        return forgottenPayments.beforeRefusal(sender, counterparty, view);
     }
 
     private List<Transfer> add(List<Transfer> admitted) {

@@ -2,6 +2,7 @@ package dev.rensa.protocol.api.asset;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.rensa.protocol.address.Address;
+import dev.rensa.protocol.api.hold.HoldView;
 import dev.rensa.protocol.asset.Day;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.transaction.AssetOperation;
@@ -19,6 +20,7 @@ import dev.rensa.protocol.transaction.AssetOperation.Reversal;
 import dev.rensa.protocol.transaction.AssetOperation.Revoke;
 import dev.rensa.protocol.transaction.AssetOperation.Send;
 import dev.rensa.protocol.transaction.AssetOperation.SetStanding;
+import dev.rensa.protocol.transaction.HoldOperation;
 import java.util.Optional;
 import java.util.function.Function;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
@@ -33,12 +35,14 @@ import org.jspecify.annotations.Nullable;
  * @param day whose end the totals describe
  * @param shop whose redemption a refund undoes
  * @param sale id of the transaction that a refund or a revocation undoes; absent if it names none
+ * @param hold the terms of a hold, a take or a release. {@code asset} is then the held asset, or zero bytes for coins
+ * @param taken what the payee takes. It is not {@code amount}, which programs may read as a payment of {@code asset}
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record OperationView(
         @Schema(
                 pattern = "define|issue|transfer|redeem|admit|freeze|unfreeze|reclaim|hand-over|clear|certify"
-                        + "|refund|revoke|appoint")
+                        + "|refund|revoke|appoint|hold|take|release")
         String kind,
 
         String asset,
@@ -51,7 +55,9 @@ public record OperationView(
         @Nullable TotalsView totals,
         String memo,
         @Nullable String shop,
-        @Nullable String sale) {
+        @Nullable String sale,
+        @Nullable HoldView hold,
+        @Nullable Long taken) {
 
     public static OperationView of(AssetOperation operation, String addressPrefix) {
         Function<PublicKey, String> address = key -> new Address(addressPrefix, key).toString();
@@ -74,7 +80,9 @@ public record OperationView(
                 shopOf(operation).map(address).orElse(null),
                 operation instanceof Reversal it && !it.sale().isZero()
                         ? it.sale().toHex()
-                        : null);
+                        : null,
+                operation instanceof HoldOperation it ? HoldView.of(it.terms(), addressPrefix) : null,
+                operation instanceof HoldOperation.Take it ? it.amount() : null);
     }
 
     /** The account in the field {@code holder}. */
@@ -84,7 +92,8 @@ public record OperationView(
             case Clear it -> Optional.of(it.holder());
             case SetStanding it -> Optional.of(it.account());
             case Revoke it -> Optional.of(it.holder());
-            case Define _, Issue _, Send _, Redeem _, HandOver _, Certify _, Refund _, Appoint _ -> Optional.empty();
+            case Define _, Issue _, Send _, Redeem _, HandOver _, Certify _, Refund _, Appoint _, HoldOperation _ ->
+                Optional.empty();
         };
     }
 
@@ -98,7 +107,7 @@ public record OperationView(
             case HandOver it -> Optional.of(it.issuer());
             case Refund it -> Optional.of(it.recipient());
             case Appoint it -> Optional.of(it.guardian());
-            case Define _, SetStanding _, Clear _, Certify _, Revoke _ -> Optional.empty();
+            case Define _, SetStanding _, Clear _, Certify _, Revoke _, HoldOperation _ -> Optional.empty();
         };
     }
 

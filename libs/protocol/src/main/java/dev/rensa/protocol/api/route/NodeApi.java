@@ -23,6 +23,7 @@ public interface NodeApi
                 TransactionApi,
                 AccountApi,
                 AssetApi,
+                HoldApi,
                 SubmissionApi,
                 MempoolApi,
                 StatusApi,

@@ -1,0 +1,5 @@
+/// The node's answers about holds.
+@NullMarked
+package dev.rensa.protocol.api.hold;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,96 @@
+package dev.rensa.wallet.api.payment;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.rensa.protocol.transaction.HoldTerms;
+import dev.rensa.wallet.api.common.WalletInputs;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.jspecify.annotations.Nullable;
+
+/** Request bodies for holds. Coins have {@code amount} or {@code coins}, and assets {@code amount} or {@code quantity}. */
+public final class HoldBodies {
+
+    private HoldBodies() {}
+
+    /** A hold, or with a price the offer of an exchange. */
+    public record NewHold(
+            @WalletInputs.RequiredAddress @Nullable String recipient,
+
+            @Schema(pattern = WalletInputs.ASSET, examples = "POINT") @Nullable
+            String asset,
+
+            @Schema(implementation = Long.class, minimum = "1", maximum = WalletInputs.MOST) @Nullable
+            JsonNode amount,
+
+            @Schema(implementation = String.class, pattern = WalletInputs.QUANTITY, examples = "1.5") @Nullable
+            JsonNode coins,
+
+            @Schema(implementation = String.class, pattern = WalletInputs.QUANTITY, examples = "120") @Nullable
+            JsonNode quantity,
+
+            @Schema(pattern = WalletInputs.LAST_DAY, examples = "2027-03-31") @Nullable
+            String lastDay,
+
+            @Nullable NewPrice price,
+
+            @Schema(
+                    implementation = Long.class,
+                    minimum = "1",
+                    maximum = "" + HoldReader.MAX_SECONDS,
+                    examples = "3600")
+            @Nullable
+            JsonNode seconds,
+
+            @Schema(implementation = Long.class, minimum = "1", maximum = WalletInputs.MOST) @Nullable
+            JsonNode deadlineMillis,
+
+            @Schema(maxLength = HoldTerms.MAX_MEMO_BYTES) @Nullable
+            String memo,
+
+            @Schema(implementation = Integer.class, minimum = "0", maximum = "999") @Nullable
+            JsonNode account,
+
+            @Schema(implementation = Long.class, minimum = "0", maximum = WalletInputs.MOST_FEE) @Nullable
+            JsonNode fee) {}
+
+    /** What the payee must pay for all that is held. */
+    public record NewPrice(
+            @Schema(pattern = WalletInputs.ASSET, examples = "POINT") @Nullable
+            String asset,
+
+            @Schema(implementation = Long.class, minimum = "1", maximum = WalletInputs.MOST) @Nullable
+            JsonNode amount,
+
+            @Schema(implementation = String.class, pattern = WalletInputs.QUANTITY, examples = "1.5") @Nullable
+            JsonNode coins,
+
+            @Schema(implementation = String.class, pattern = WalletInputs.QUANTITY, examples = "120") @Nullable
+            JsonNode quantity,
+
+            @Schema(pattern = WalletInputs.LAST_DAY, examples = "2027-03-31") @Nullable
+            String lastDay) {}
+
+    /** What the payee takes. Without an amount it takes everything. */
+    public record NewTake(
+            @Schema(implementation = Long.class, minimum = "1", maximum = WalletInputs.MOST) @Nullable
+            JsonNode amount,
+
+            @Schema(implementation = String.class, pattern = WalletInputs.QUANTITY, examples = "1.5") @Nullable
+            JsonNode coins,
+
+            @Schema(implementation = String.class, pattern = WalletInputs.QUANTITY, examples = "120") @Nullable
+            JsonNode quantity,
+
+            @Schema(implementation = Integer.class, minimum = "0", maximum = "999") @Nullable
+            JsonNode account,
+
+            @Schema(implementation = Long.class, minimum = "0", maximum = WalletInputs.MOST_FEE) @Nullable
+            JsonNode fee) {}
+
+    /** Who sends a release. */
+    public record NewRelease(
+            @Schema(implementation = Integer.class, minimum = "0", maximum = "999") @Nullable
+            JsonNode account,
+
+            @Schema(implementation = Long.class, minimum = "0", maximum = WalletInputs.MOST_FEE) @Nullable
+            JsonNode fee) {}
+}

@@ -1,0 +1,133 @@
+package dev.rensa.wallet.api.payment;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.rensa.protocol.asset.AssetDefinition;
+import dev.rensa.protocol.codec.MalformedException;
+import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.protocol.transaction.HoldOperation;
+import dev.rensa.protocol.transaction.HoldTerms;
+import dev.rensa.protocol.transaction.Leg;
+import dev.rensa.protocol.verdict.RejectionReason;
+import dev.rensa.service.http.ProblemException;
+import dev.rensa.wallet.api.asset.OperationReader;
+import dev.rensa.wallet.api.common.AssetLookup;
+import dev.rensa.wallet.api.common.RequestReader;
+import dev.rensa.wallet.asset.Placeholders;
+import dev.rensa.wallet.asset.RequestedHolds;
+import dev.rensa.wallet.node.Assets;
+import dev.rensa.wallet.node.Nodes;
+import jakarta.inject.Singleton;
+import java.time.Duration;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Reads requests for holds. It checks their form; the writer checks them against the ledger. Thread-safe. */
+@Singleton
+final class HoldReader {
+
+    /** 30 days. The protocol permits one more, so no difference between clocks can make a request fail. */
+    static final long MAX_SECONDS = 30 * 86_400L;
+
+    private final Nodes nodes;
+    private final AssetLookup lookup;
+    private final Assets assets;
+
+    HoldReader(Nodes nodes, AssetLookup lookup, Assets assets) {
+        this.nodes = nodes;
+        this.lookup = lookup;
+        this.assets = assets;
+    }
+
+    HoldOperation place(PublicKey payer, HoldBodies.NewHold body) {
+        PublicKey payee = RequestReader.address(
+                body.recipient(), "recipient", nodes.requireNetwork().addressPrefix());
+        Leg held = leg(body.asset(), new Size(body.amount(), body.coins(), body.quantity()), body.lastDay());
+        Leg price = body.price() == null ? Leg.NONE : price(body.price());
+        return wellFormed(() -> new HoldOperation.Place(new HoldTerms(
+                payer, payee, held, price, deadline(body), Placeholders.NO_SALT, RequestReader.memo(body.memo()))));
+    }
+
+    HoldOperation take(HoldTerms terms, HoldBodies.NewTake body) {
+        Size size = new Size(body.amount(), body.coins(), body.quantity());
+        Leg held = terms.held();
+        long amount = size.isGiven() ? size.of(held.isCoins() ? null : assets.definition(held.asset())) : held.amount();
+        return wellFormed(() -> new HoldOperation.Take(terms, amount));
+    }
+
+    private Leg price(HoldBodies.NewPrice body) {
+        if (body.asset() != null && body.lastDay() == null) {
+            throw ProblemException.malformed(
+                    "a price in an asset needs `lastDay`: the expiry date of the points that you want, or \"never\"");
+        }
+        return leg(body.asset(), new Size(body.amount(), body.coins(), body.quantity()), body.lastDay());
+    }
+
+    private Leg leg(@Nullable String asset, Size size, @Nullable String lastDay) {
+        if (asset == null) {
+            if (lastDay != null) {
+                throw ProblemException.malformed("coins have no `lastDay`: give `asset` too");
+            }
+            return Leg.ofCoins(size.of(null));
+        }
+        AssetDefinition definition = lookup.named(asset);
+        return new Leg(
+                definition.id(),
+                lastDay == null ? Placeholders.ANY_LOT : OperationReader.lastDay(lastDay),
+                size.of(definition));
+    }
+
+    private static long deadline(HoldBodies.NewHold body) {
+        if (RequestReader.isGiven(body.seconds()) == RequestReader.isGiven(body.deadlineMillis())) {
+            throw ProblemException.malformed(
+                    "give either `seconds` (how long the hold lasts) or `deadlineMillis` (its end, in milliseconds since 1970)");
+        }
+        if (RequestReader.isGiven(body.seconds())) {
+            long seconds = RequestReader.integer(body.seconds(), "seconds", Long.MIN_VALUE);
+            if (seconds < 1 || seconds > MAX_SECONDS) {
+                throw new ProblemException(
+                        seconds < 1 ? RejectionReason.DEADLINE_PASSED : RejectionReason.DEADLINE_TOO_FAR,
+                        "`seconds` must be between 1 and " + MAX_SECONDS + ", which is 30 days");
+            }
+            return Duration.ofSeconds(seconds).toMillis();
+        }
+        long deadline = RequestReader.integer(body.deadlineMillis(), "deadlineMillis", Long.MIN_VALUE);
+        if (RequestedHolds.isRelative(deadline)) {
+            throw new ProblemException(
+                    RejectionReason.DEADLINE_PASSED,
+                    "`deadlineMillis` lies in 1970 or earlier: it counts milliseconds, not seconds");
+        }
+        return deadline;
+    }
+
+    private static HoldOperation wellFormed(Supplier<HoldOperation> operation) {
+        try {
+            return operation.get();
+        } catch (MalformedException e) {
+            throw new ProblemException(e.rejection());
+        }
+    }
+
+    /** The three fields that can give an amount. */
+    private record Size(
+            @Nullable JsonNode amount,
+            @Nullable JsonNode coins,
+            @Nullable JsonNode quantity) {
+
+        boolean isGiven() {
+            return RequestReader.isGiven(amount) || RequestReader.isGiven(coins) || RequestReader.isGiven(quantity);
+        }
+
+        /** The mon, or with an asset its units. */
+        long of(@Nullable AssetDefinition asset) {
+            if (RequestReader.isGiven(asset == null ? quantity : coins)) {
+                throw ProblemException.malformed(
+                        asset == null
+                                ? "`quantity` belongs to an asset: give `coins` or `amount` for coins"
+                                : "`coins` is no amount of " + asset.symbol() + ": give `quantity` or `amount`");
+            }
+            return asset == null
+                    ? RequestReader.amount(amount, coins).mon()
+                    : OperationReader.units(amount, quantity, asset);
+        }
+    }
+}

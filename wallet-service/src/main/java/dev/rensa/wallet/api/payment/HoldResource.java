@@ -1,0 +1,193 @@
+package dev.rensa.wallet.api.payment;
+
+import static dev.rensa.wallet.transfer.recovery.RecoveryNeed.COMPLETE_HISTORY;
+import static dev.rensa.wallet.transfer.recovery.RecoveryNeed.NEXT_NONCE;
+import static dev.rensa.wallet.transfer.recovery.RecoveryNeed.REFUSAL;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.rensa.protocol.api.NodeParameters;
+import dev.rensa.protocol.crypto.Hash;
+import dev.rensa.protocol.transaction.HoldOperation;
+import dev.rensa.wallet.api.caller.Caller;
+import dev.rensa.wallet.api.common.RequestReader;
+import dev.rensa.wallet.api.common.WalletInputs;
+import dev.rensa.wallet.api.common.WalletLookup;
+import dev.rensa.wallet.api.load.Admitted;
+import dev.rensa.wallet.api.load.Watched;
+import dev.rensa.wallet.key.Account;
+import dev.rensa.wallet.payment.HoldOrders;
+import dev.rensa.wallet.payment.PreparedTransfer;
+import dev.rensa.wallet.payment.TransferSubmitter;
+import dev.rensa.wallet.problem.WalletProblem;
+import dev.rensa.wallet.transfer.recovery.RecoveryNeeds;
+import io.smallrye.common.annotation.RunOnVirtualThread;
+import jakarta.annotation.security.RolesAllowed;
+import jakarta.validation.constraints.NotNull;
+import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.HeaderParam;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.Response;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.media.Content;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
+import org.eclipse.microprofile.openapi.annotations.tags.Tag;
+import org.jspecify.annotations.Nullable;
+
+/** Requests that place, take and release holds. Each result is a transfer. */
+@Path("/wallets/{id}/holds")
+@Produces(MediaType.APPLICATION_JSON)
+@RunOnVirtualThread
+@Tag(name = "holds")
+@Admitted
+@Watched
+public class HoldResource {
+
+    private final TransferSubmitter transfers;
+    private final HoldOrders orders;
+    private final HoldReader reader;
+    private final WalletLookup lookup;
+    private final ApprovalBodies approvalBodies;
+    private final PaymentResponses responses;
+    private final Caller caller;
+
+    HoldResource(
+            TransferSubmitter transfers,
+            HoldOrders orders,
+            HoldReader reader,
+            WalletLookup lookup,
+            ApprovalBodies approvalBodies,
+            PaymentResponses responses,
+            Caller caller) {
+        this.transfers = transfers;
+        this.orders = orders;
+        this.reader = reader;
+        this.lookup = lookup;
+        this.approvalBodies = approvalBodies;
+        this.responses = responses;
+        this.caller = caller;
+    }
+
+    @POST
+    @RolesAllowed("spender")
+    @Consumes(MediaType.APPLICATION_JSON)
+    @Operation(
+            summary = "Reserves coins or an asset for one payee until a deadline; with a price, offers an exchange",
+            description =
+                    "The result is a transfer of the kind `assets`. When it is final, `operations[0].hold.id` names the hold. The wallet releases the hold after its deadline.")
+    @APIResponse(
+            responseCode = "202",
+            description =
+                    "The accepted transfer. If the policy requires approval, the approval with `state` awaiting-approval",
+            content =
+                    @Content(
+                            schema =
+                                    @Schema(
+                                            oneOf = {PaymentViews.TransferView.class, PaymentViews.ApprovalView.class
+                                            })))
+    @APIResponse(responseCode = "409", description = "rules-too-old or watch-only")
+    @APIResponse(responseCode = "423", description = "locked")
+    @RecoveryNeeds({COMPLETE_HISTORY, NEXT_NONCE, REFUSAL})
+    @APIResponse(
+            responseCode = "400",
+            description = "invalid-hold, invalid-address, memo-too-long, too-many-decimals, …")
+    @APIResponse(
+            responseCode = "422",
+            description =
+                    "insufficient-funds, insufficient-lot, deadline-passed, deadline-too-far, unknown-asset, not-transferable, "
+                            + "account-frozen, not-member, idempotency-key-reused, asset-not-allowed, "
+                            + WalletProblem.LIMIT_CODES)
+    public Response createHold(
+            @PathParam("id") String id,
+            @HeaderParam(WalletInputs.IDEMPOTENCY_KEY) @WalletInputs.RequestKey @Nullable String key,
+            @NotNull HoldBodies.NewHold body) {
+        Account from = sender(id, body.account());
+        return submit(from, reader.place(from.key(), body), body.fee(), key);
+    }
+
+    @POST
+    @Path("{holdId}/take")
+    @RolesAllowed("spender")
+    @Consumes(MediaType.APPLICATION_JSON)
+    @Operation(
+            summary = "Takes all or a part of a hold as its payee, and pays its price",
+            description =
+                    "The rest returns to the payer. A hold can be taken once, and one with a price only as a whole.")
+    @APIResponse(
+            responseCode = "202",
+            description =
+                    "The accepted transfer. If the policy requires approval, the approval with `state` awaiting-approval",
+            content =
+                    @Content(
+                            schema =
+                                    @Schema(
+                                            oneOf = {PaymentViews.TransferView.class, PaymentViews.ApprovalView.class
+                                            })))
+    @APIResponse(responseCode = "409", description = "rules-too-old or watch-only")
+    @APIResponse(responseCode = "423", description = "locked")
+    @RecoveryNeeds({COMPLETE_HISTORY, NEXT_NONCE, REFUSAL})
+    @APIResponse(
+            responseCode = "422",
+            description =
+                    "unknown-hold, not-payee, more-than-held, partial-exchange, deadline-passed, insufficient-funds, "
+                            + "account-frozen, not-member, idempotency-key-reused, asset-not-allowed, "
+                            + WalletProblem.LIMIT_CODES)
+    public Response takeHold(
+            @PathParam("id") String id,
+            @PathParam("holdId") @NodeParameters.HoldId String holdId,
+            @HeaderParam(WalletInputs.IDEMPOTENCY_KEY) @WalletInputs.RequestKey @Nullable String key,
+            @NotNull HoldBodies.NewTake body) {
+        Account from = sender(id, body.account());
+        return submit(from, reader.take(orders.termsFor(from, Hash.fromHex(holdId), key), body), body.fee(), key);
+    }
+
+    @POST
+    @Path("{holdId}/release")
+    @RolesAllowed("spender")
+    @Consumes(MediaType.APPLICATION_JSON)
+    @Operation(
+            summary = "Returns a hold to its payer, or declines an offer",
+            description = "The payee can release a hold at any time, and any account can after the deadline.")
+    @APIResponse(
+            responseCode = "202",
+            description =
+                    "The accepted transfer. If the policy requires approval, the approval with `state` awaiting-approval",
+            content =
+                    @Content(
+                            schema =
+                                    @Schema(
+                                            oneOf = {PaymentViews.TransferView.class, PaymentViews.ApprovalView.class
+                                            })))
+    @APIResponse(responseCode = "409", description = "rules-too-old or watch-only")
+    @APIResponse(responseCode = "423", description = "locked")
+    @RecoveryNeeds({COMPLETE_HISTORY, NEXT_NONCE, REFUSAL})
+    @APIResponse(
+            responseCode = "422",
+            description = "unknown-hold, hold-not-late, insufficient-funds or idempotency-key-reused")
+    public Response releaseHold(
+            @PathParam("id") String id,
+            @PathParam("holdId") @NodeParameters.HoldId String holdId,
+            @HeaderParam(WalletInputs.IDEMPOTENCY_KEY) @WalletInputs.RequestKey @Nullable String key,
+            @NotNull HoldBodies.NewRelease body) {
+        Account from = sender(id, body.account());
+        return submit(
+                from, new HoldOperation.Release(orders.termsFor(from, Hash.fromHex(holdId), key)), body.fee(), key);
+    }
+
+    private Account sender(String wallet, @Nullable JsonNode account) {
+        int index = RequestReader.index(account);
+        Account sender = WalletLookup.payingAccount(lookup.payer(wallet, index), index);
+        orders.requireRules();
+        return sender;
+    }
+
+    private Response submit(Account from, HoldOperation operation, @Nullable JsonNode fee, @Nullable String key) {
+        PreparedTransfer transfer =
+                orders.prepare(from, operation, RequestReader.optionalFee(fee), key, caller.actor());
+        return responses.of(transfers.submit(transfer, () -> approvalBodies.ofAssets(transfer.request())));
+    }
+}
