@@ -10,8 +10,8 @@ import java.util.TreeSet;
 
 /** Gives each operation the parameters of all others, and finds those that it passes over. */
 final class StrayParameters {
-    /** These fields are also common names of cache busters. */
-    private static final Set<String> MEANINGLESS = Set.of("a", "b", "nonce");
+    /** These fields are also common names of cache busters. Programs sent a price before it had a meaning. */
+    private static final Set<String> MEANINGLESS = Set.of("a", "b", "nonce", "price");
 
     private static final List<String> CURSORS = List.of("after", "before", "from", "offset", "cursor", "page");
 
