@@ -69,8 +69,11 @@ public final class HoldBodies {
             @Schema(pattern = WalletInputs.LAST_DAY, examples = "2027-03-31") @Nullable
             String lastDay) {}
 
-    /** What the payee takes. Without an amount it takes everything. */
+    /** What the payee takes. Without an amount it takes everything, and pays the price. */
     public record NewTake(
+            @Schema(pattern = WalletInputs.ASSET, examples = "POINT") @Nullable
+            String asset,
+
             @Schema(implementation = Long.class, minimum = "1", maximum = WalletInputs.MOST) @Nullable
             JsonNode amount,
 

@@ -50,6 +50,15 @@ final class HoldReader {
     HoldOperation take(HoldTerms terms, HoldBodies.NewTake body) {
         Size size = new Size(body.amount(), body.coins(), body.quantity());
         Leg held = terms.held();
+        // The payer chooses the terms, so a payee who only charges must not get other points, or pay a price.
+        if (body.asset() != null && !lookup.named(body.asset()).id().equals(held.asset())) {
+            throw new ProblemException(RejectionReason.MORE_THAN_HELD, "the hold has no " + body.asset());
+        }
+        if (size.isGiven() && terms.hasPrice()) {
+            throw new ProblemException(
+                    RejectionReason.PARTIAL_EXCHANGE,
+                    "the hold has a price: to pay it and take everything, give no amount");
+        }
         long amount = size.isGiven() ? size.of(held.isCoins() ? null : assets.definition(held.asset())) : held.amount();
         return wellFormed(() -> new HoldOperation.Take(terms, amount));
     }
