@@ -1,5 +1,6 @@
 package dev.rensa.cli;
 
+import dev.rensa.cli.command.HoldCommands;
 import dev.rensa.cli.command.ApprovalCommands;
 import dev.rensa.cli.command.AssetCommands;
 import dev.rensa.cli.command.BalanceCommand;
@@ -51,6 +52,7 @@ final class CommandCatalog {
             WalletCommands.class,
             PayCommands.class,
             PayoutCommand.class,
+            HoldCommands.class,
             MoveInCommand.class,
             BalanceCommand.class,
             HistoryCommand.class,

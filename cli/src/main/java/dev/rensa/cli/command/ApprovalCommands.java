@@ -1,5 +1,7 @@
 package dev.rensa.cli.command;
 
+import dev.rensa.client.view.OperationDetails;
+import dev.rensa.client.view.HoldAmount;
 import dev.rensa.cli.session.NameBook;
 import dev.rensa.cli.session.WalletSession;
 import dev.rensa.cli.terminal.Display;
@@ -73,10 +75,21 @@ public final class ApprovalCommands {
                 ? "fee " + Display.amount(session.quantity(Coins.ofMon(request.number("fee"))))
                 : "usual fee";
         return approval.operations().stream()
-                .filter(operation -> operation.kind().equals("issue"))
-                .map(issue -> issue.lastDay().map(day -> ", valid until " + day).orElse(", no expiry"))
+                .map(ApprovalCommands::dates)
                 .distinct()
                 .reduce(fee, String::concat);
+    }
+
+    private static String dates(OperationDetails operation) {
+        if (operation.kind().equals("issue")) {
+            return operation.lastDay().map(day -> ", valid until " + day).orElse(", no expiry");
+        }
+        return operation
+                .hold()
+                .map(hold -> ", deadline " + HoldText.deadline(hold)
+                        + hold.held().lastDay().map(day -> ", held asset valid until " + day).orElse("")
+                        + hold.price().flatMap(HoldAmount::lastDay).map(day -> ", price valid until " + day).orElse(""))
+                .orElse("");
     }
 
     private static TextTable table(List<PaymentApproval> approvals, WalletSession session) {
@@ -91,7 +104,7 @@ public final class ApprovalCommands {
                         part.kind(),
                         part.amount(),
                         part.symbol(),
-                        part.from().map(session.names()::nameOf).orElse(wallet),
+                        part.from().map(session.names()::nameOf).orElse(part.kind().equals("release") ? "" : wallet),
                         // A beginning or a name could be imitated.
                         part.to().orElse(""),
                         part.memo(),

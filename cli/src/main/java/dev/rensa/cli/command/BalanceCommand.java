@@ -1,5 +1,7 @@
 package dev.rensa.cli.command;
 
+import java.math.BigDecimal;
+import java.util.Optional;
 import dev.rensa.cli.session.NameBook;
 import dev.rensa.cli.session.WalletSession;
 import dev.rensa.cli.terminal.CommandFailure;
@@ -37,7 +39,7 @@ public final class BalanceCommand {
 
     @Command(
             name = "balance",
-            description = "Show the coins and points of a wallet, and when they expire.",
+            description = "Show the coins and points of a wallet, when they expire, and what is on hold.",
             footer = {"balance hanako", "balance hanako POINT --at 2026-11-30 --zone Asia/Tokyo"})
     static void balance(
             @Parameters(index = "0", paramLabel = "WALLET", description = "its name") String name,
@@ -67,8 +69,14 @@ public final class BalanceCommand {
         JsonObject result = JsonObject.EMPTY.with("walletId", wallet.id());
         if (only == null) {
             Coins coins = wallet.coins();
-            table.row(Display.number(coins.value()), session.coinSymbol());
-            result = result.with("balance", coins.mon()).with("coins", coins.toString());
+            Optional<Coins> onHold = session.status().hasHolds() ? wallet.coinsOnHold() : Optional.of(Coins.ZERO);
+            table.row(
+                    Display.number(coins.value()),
+                    session.coinSymbol(),
+                    onHold.map(it -> onHold(it.value()).orElse("")).orElse("and an unknown amount on hold"));
+            result = result.with("balance", coins.mon())
+                    .with("coins", coins.toString())
+                    .with("held", onHold.map(Coins::mon).orElse(null));
         }
         HeldAssets all = withAssets && only == null ? wallet.heldAssets() : new HeldAssets(JsonObject.EMPTY);
         List<Held> holdings = only == null ? all.items() : wallet.holdings(only.symbol());
@@ -102,11 +110,16 @@ public final class BalanceCommand {
         } else if (!held.available().equals(held.quantity())) {
             notes.add(Display.number(held.available().value()) + " available beside open payments");
         }
+        onHold(held.onHold().value()).ifPresent(notes::add);
         held.lots()
                 .forEach(lot -> lot.lastDay()
                         .ifPresent(
                                 day -> notes.add(Display.number(lot.quantity().value()) + " valid until " + day)));
         return notes;
+    }
+
+    private static Optional<String> onHold(BigDecimal amount) {
+        return amount.signum() == 0 ? Optional.empty() : Optional.of("and " + Display.number(amount) + " on hold");
     }
 
     /** The coin and every asset, because the wallet may have held one that it no longer has. */

@@ -73,7 +73,7 @@ record HistoryLine(JsonObject json, Instant time) {
                 .anyMatch(part -> !part.lastDays().isEmpty());
     }
 
-    /** Adds one row for coins, or one for each operation. */
+    /** Adds one row for coins, or one for each operation and each leg of a hold. */
     void addTo(TextTable table, ZoneId zone, boolean withId, WalletSession session) {
         boolean isFirst = true;
         List<PaymentPart> parts = PaymentPart.of(json, session).stream()

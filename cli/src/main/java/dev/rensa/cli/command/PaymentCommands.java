@@ -77,6 +77,7 @@ public final class PaymentCommands {
             case "redeem" -> "Only the issuer can give the amount back, with " + terminal.command("asset refund") + ".";
             case "issue" -> "If the asset is controllable, " + terminal.command("revoke") + " undoes it.";
             case "reclaim" -> "If the asset is controllable, " + terminal.command("reclaim") + " moves the amount.";
+            case "hold" -> "Its payee can release the hold, and it returns by itself after the deadline.";
             case "freeze" -> terminal.command("unfreeze") + " ends the freeze.";
             default -> "";
         };
@@ -110,10 +111,19 @@ public final class PaymentCommands {
             if (!part.lastDays().isEmpty()) {
                 table.row("last day", part.lastDays());
             }
-            if (!part.memo().isEmpty()) {
+            if (!part.memo().isEmpty() && payment.hold().isEmpty()) {
                 table.row("memo", part.memo());
             }
         }
+        payment.hold().ifPresent(hold -> {
+            if (!hold.memo().isEmpty()) {
+                table.row("memo", hold.memo());
+            }
+            table.row("deadline", HoldText.deadline(hold));
+            if (payment.isFinal()) {
+                table.row("hold id", hold.id());
+            }
+        });
         table.row("fee", Display.amount(session.quantity(payment.fee())));
         payment.reason().ifPresent(reason -> table.row("reason", reason));
         payment.idempotencyKey().ifPresent(key -> table.row("idempotency key", key));

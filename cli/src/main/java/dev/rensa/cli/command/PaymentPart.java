@@ -1,5 +1,11 @@
 package dev.rensa.cli.command;
 
+import dev.rensa.client.amount.Quantity;
+import dev.rensa.client.view.HoldAmount;
+import dev.rensa.client.view.HoldDetails;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.stream.Stream;
 import dev.rensa.cli.session.WalletSession;
 import dev.rensa.cli.terminal.Display;
 import dev.rensa.client.amount.Coins;
@@ -35,7 +41,9 @@ record PaymentPart(
         Optional<String> sender = payment.findText("sender");
         List<PaymentPart> operations = payment.list("operations", OperationDetails::new).stream()
                 .filter(operation -> !operation.kind().equals("clear"))
-                .map(operation -> of(operation, sender))
+                .flatMap(operation -> operation.hold().isPresent()
+                        ? ofHold(operation, new HoldText(session)).stream()
+                        : Stream.of(of(operation, sender)))
                 .toList();
         if (!operations.isEmpty()) {
             return operations;
@@ -66,6 +74,43 @@ record PaymentPart(
                 takesFromHolder ? operation.recipient() : operation.recipient().or(operation::holder),
                 operation.memo(),
                 lastDays(operation));
+    }
+
+    /** One part for each leg. A {@code hold} and what it {@code asks} are not paid; the others have the statement's kinds. */
+    private static List<PaymentPart> ofHold(OperationDetails operation, HoldText text) {
+        HoldDetails hold = operation.hold().orElseThrow();
+        List<PaymentPart> parts = new ArrayList<>();
+        Quantity rest = text.quantity(hold.held());
+        boolean isNew = operation.kind().equals("hold");
+        if (!operation.kind().equals("release")) {
+            Quantity moved = operation.taken().map(text::quantity).orElse(rest);
+            rest = rest.minus(moved);
+            parts.add(ofLeg(operation.kind(), moved, hold.held(), Optional.of(hold.payer()), hold.payee(), hold));
+            hold.price()
+                    .ifPresent(price -> parts.add(ofLeg(
+                            isNew ? "asks" : "price",
+                            text.quantity(price),
+                            price,
+                            Optional.of(hold.payee()),
+                            hold.payer(),
+                            hold)));
+        }
+        if (rest.value().signum() > 0) {
+            parts.add(ofLeg("release", rest, hold.held(), Optional.empty(), hold.payer(), hold));
+        }
+        return parts;
+    }
+
+    private static PaymentPart ofLeg(
+            String kind, Quantity amount, HoldAmount leg, Optional<String> from, String to, HoldDetails hold) {
+        return new PaymentPart(
+                kind,
+                Display.number(amount.value()),
+                amount.asset(),
+                from,
+                Optional.of(to),
+                hold.memo(),
+                leg.lastDay().map(LocalDate::toString).orElse(""));
     }
 
     OperationLabel label() {

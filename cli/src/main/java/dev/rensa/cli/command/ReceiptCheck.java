@@ -1,5 +1,7 @@
 package dev.rensa.cli.command;
 
+import dev.rensa.client.view.HoldDetails;
+import dev.rensa.client.view.HoldAmount;
 import dev.rensa.cli.command.shop.ShopProof;
 import dev.rensa.cli.local.NetworkHome;
 import dev.rensa.cli.terminal.CommandFailure;
@@ -135,6 +137,10 @@ record ReceiptCheck(@Nullable String anchor, List<String> restores, Terminal ter
                         to -> table.row("coins", Display.number(proven.coins().value()) + " to " + to)
                                 .row("memo", proven.memo()));
         for (OperationDetails operation : proven.operations()) {
+            if (operation.hold().isPresent()) {
+                addHold(operation, operation.hold().get(), table);
+                continue;
+            }
             table.row(
                     operation.kind(),
                     operation.quantity().map(Display::amount).orElse(operation.symbol())
@@ -152,6 +158,27 @@ record ReceiptCheck(@Nullable String anchor, List<String> restores, Terminal ter
             terminal.say(StatementCommand.figures(period.opening(), period.closing()));
             terminal.say("This proves the figures of the ledger. It does not prove that money backs them.");
         }
+    }
+
+    private static void addHold(OperationDetails operation, HoldDetails hold, TextTable table) {
+        String what = switch (operation.kind()) {
+            case "hold" -> dated(hold.held()) + " reserved for " + hold.payee() + ", not paid";
+            case "take" -> dated(operation.taken().orElseThrow()) + " from " + hold.payer() + " to " + hold.payee();
+            default -> dated(hold.held()) + " back to " + hold.payer();
+        };
+        table.row(operation.kind(), what, hold.memo());
+        hold.price().ifPresent(price -> {
+            if (operation.kind().equals("hold")) {
+                table.row("asks", dated(price));
+            } else if (operation.kind().equals("take")) {
+                table.row("price", dated(price) + " from " + hold.payee() + " to " + hold.payer());
+            }
+        });
+        table.row("deadline", HoldText.deadline(hold)).row("hold id", hold.id());
+    }
+
+    private static String dated(HoldAmount amount) {
+        return amount + amount.lastDay().map(day -> " (valid until " + day + ")").orElse("");
     }
 
     private String text(Path file) {

@@ -74,6 +74,11 @@ final class CafeStory {
                 new Step("The validators certify the day, and anybody can verify that offline", this::prove));
     }
 
+    /** The symbol of this run's points, after the first step. */
+    String symbol() {
+        return symbol;
+    }
+
     private void define() {
         int run = 1;
         while (rensa.assets().find("DEMO" + run).isPresent()) {

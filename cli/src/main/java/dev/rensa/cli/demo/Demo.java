@@ -34,7 +34,11 @@ public final class Demo {
     private static void playWithValidators(DemoStage stage, boolean hasLab) {
         List<Step> steps = new ArrayList<>(new FinalityStory(stage).steps());
         if (stage.wallet().status().hasAssets()) {
-            steps.addAll(new CafeStory(stage, hasLab).steps());
+            CafeStory cafe = new CafeStory(stage, hasLab);
+            steps.addAll(cafe.steps());
+            if (stage.wallet().status().hasHolds()) {
+                steps.addAll(new ExchangeStory(stage, cafe::symbol).steps());
+            }
         }
         stage.printer().tell(steps);
     }

@@ -1,5 +1,9 @@
 package dev.rensa.cli.session;
 
+import java.time.Duration;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.util.regex.Matcher;
 import dev.rensa.cli.terminal.CommandFailure;
 import dev.rensa.client.view.AccessKey;
 import dev.rensa.client.view.PaymentState;
@@ -23,6 +27,8 @@ public final class ArgumentTypes {
     /** A needless zero in the third decimal suggests thousands, as some countries write them. */
     private static final Pattern EITHER = Pattern.compile("[1-9][0-9]{0,2}\\.[0-9]{2}0");
 
+    private static final Pattern DURATION = Pattern.compile("([1-9][0-9]{0,8}) ?([smhd]|(?:second|minute|hour|day)s?)");
+
     private ArgumentTypes() {}
 
     /** Makes a command and its present subcommands use these readers. */
@@ -35,6 +41,11 @@ public final class ArgumentTypes {
         line.registerConverter(
                 PaymentState.class, text -> choice(text, EnumSet.complementOf(EnumSet.of(PaymentState.UNKNOWN))));
         line.registerConverter(AccessKey.Role.class, text -> choice(text, EnumSet.allOf(AccessKey.Role.class)));
+        line.registerConverter(Duration.class, ArgumentTypes::duration);
+        line.registerConverter(
+                Instant.class,
+                text -> parse(text, OffsetDateTime::parse, "a time with its offset, such as 2027-03-31T18:00+09:00")
+                        .toInstant());
         line.registerConverter(Integer.class, ArgumentTypes::whole);
         line.registerConverter(Integer.TYPE, ArgumentTypes::whole);
     }
@@ -58,6 +69,20 @@ public final class ArgumentTypes {
 
     public static LocalDate day(String text) {
         return parse(text, LocalDate::parse, "a day such as 2027-03-31");
+    }
+
+    private static Duration duration(String text) {
+        Matcher time = DURATION.matcher(text);
+        if (!time.matches()) {
+            throw CommandFailure.usage("'" + text + "' is not a duration such as 90seconds, 15minutes, 1hour or 2days.");
+        }
+        long count = Long.parseLong(time.group(1));
+        return switch (time.group(2).charAt(0)) {
+            case 's' -> Duration.ofSeconds(count);
+            case 'm' -> Duration.ofMinutes(count);
+            case 'h' -> Duration.ofHours(count);
+            default -> Duration.ofDays(count);
+        };
     }
 
     private static <E extends Enum<E>> E choice(String text, EnumSet<E> choices) {

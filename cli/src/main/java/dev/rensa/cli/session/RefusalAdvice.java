@@ -43,6 +43,8 @@ final class RefusalAdvice {
             case "unknown-payment" -> "No received payment has this id.";
             case "unknown-approval" -> "No approval has this id.";
             case "unknown-key" -> "No active key has this id.";
+            case "more-than-held" -> "The hold has less than this amount.";
+            case "partial-exchange" -> "This hold has a price, so nothing was taken.";
             case String code when code.equals("insufficient-funds") && problem.has("availableMon") -> coinShortage();
             case String code when problem.has("limitMon") -> coinLimit(code);
             default -> Display.sentence(problem.findText("cause").orElse(refusal.detail()));
@@ -100,6 +102,9 @@ final class RefusalAdvice {
             case "order-undone" -> "Give a new --order.";
             case "order-taken" -> "Repeat that sale unchanged, or give a new --order.";
             case "unknown-order" -> terminal.command("sales") + " shows the order numbers.";
+            case "unknown-hold" -> terminal.command("hold list WALLET") + " shows the open ones.";
+            case "more-than-held" -> terminal.command("hold show") + " shows how much.";
+            case "partial-exchange" -> terminal.command("hold accept") + " shows the price, and pays it.";
             case "unknown-key" -> terminal.command("key list") + " shows the ids.";
             default -> "";
         };

@@ -125,6 +125,20 @@ public final class RensaWallet {
     }
 
     /**
+     * The coins in its open holds, which {@link #coins()} does not include. It is empty if the service cannot tell: without
+     * a node, with more than 100,000 holds, and before release 0.8.
+     */
+    public Optional<Coins> coinsOnHold() {
+        JsonObject now = calls.http.json(HttpCall.get("wallets", id()));
+        return now.find("held").map(mon -> Coins.ofMon(now.number("held")));
+    }
+
+    /** Places, takes and lists holds, and exchanges coins and assets. That needs rules 4. */
+    public HoldDesk holds() {
+        return new HoldDesk(calls, id());
+    }
+
+    /**
      * What it holds of an asset, without expired lots.
      *
      * @throws RefusalException if there is no such asset

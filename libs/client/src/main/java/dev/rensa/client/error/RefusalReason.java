@@ -93,6 +93,24 @@ public enum RefusalReason {
     REFUNDED_ELSEWHERE,
     /** The sale has failed, so there is nothing to undo. */
     SALE_FAILED,
+    /** The hold is not open: it was taken, released or never placed. */
+    UNKNOWN_HOLD,
+    /** The terms of a hold are impossible, as when payer and payee are the same. */
+    INVALID_HOLD,
+    /** The deadline of a hold has passed. */
+    DEADLINE_PASSED,
+    /** The deadline of a hold is too far ahead, or after the expiry date of an asset in it. */
+    DEADLINE_TOO_FAR,
+    /** The account has enough of the asset, but no single lot covers the hold. */
+    INSUFFICIENT_LOT,
+    /** Only the payee can take a hold. */
+    NOT_PAYEE,
+    /** The amount exceeds the hold. */
+    MORE_THAN_HELD,
+    /** The hold has a price, so it can only be accepted as a whole. */
+    PARTIAL_EXCHANGE,
+    /** Before the deadline, only the payee can release a hold. */
+    HOLD_NOT_LATE,
     /** Any other code, also one that is newer than this library. */
     OTHER;
 

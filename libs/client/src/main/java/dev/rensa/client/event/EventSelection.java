@@ -22,7 +22,7 @@ public final class EventSelection {
         return of("transfer", "received", "asset-transfer", "asset-received");
     }
 
-    /** Final received payments: coins, assets, redemptions and refunds at a shop, and what an issuer takes back. */
+    /** Final received payments: coins, assets, redemptions and refunds at a shop, what an issuer takes back, and holds. */
     public static EventSelection receivedFinal() {
         return of("received.final", "asset-received.final");
     }

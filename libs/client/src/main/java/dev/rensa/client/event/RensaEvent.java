@@ -73,7 +73,7 @@ public record RensaEvent(String id, JsonObject json) {
         return Coins.ofMon(json.number("amount"));
     }
 
-    /** The operations on assets; empty for coins. */
+    /** The operations on assets and holds; empty for a payment of coins. A hold that arrives is not paid yet. */
     public List<OperationDetails> operations() {
         return json.list("operations", OperationDetails::new);
     }

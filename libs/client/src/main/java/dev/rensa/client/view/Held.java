@@ -45,6 +45,11 @@ public record Held(JsonObject json) {
         return Quantity.ofUnits(json.number("available"), json.integer("decimals"), symbol());
     }
 
+    /** What the account has reserved in open holds. {@link #quantity()} does not include it. */
+    public Quantity onHold() {
+        return Quantity.of(json.findText("heldQuantity").orElse("0"), symbol());
+    }
+
     /** Whether the issuer has frozen the account. */
     public boolean isFrozen() {
         return json.flag("frozen");

@@ -63,6 +63,19 @@ public record OperationDetails(JsonObject json) {
         return json.findText("lastDay").map(LocalDate::parse);
     }
 
+    /**
+     * The terms, for the kinds {@code hold}, {@code take} and {@code release}. These have no quantity and no recipient,
+     * and their asset is what is held: for coins, 64 zeros with the symbol {@code MON}.
+     */
+    public Optional<HoldDetails> hold() {
+        return json.findObject("hold").map(HoldDetails::new);
+    }
+
+    /** What the payee gets by a {@code take}. The rest of the hold returns to the payer. */
+    public Optional<HoldAmount> taken() {
+        return json.findObject("taken").map(HoldAmount::new);
+    }
+
     /** Its memo, which may be empty. */
     public String memo() {
         return json.findText("memo").orElse("");

@@ -44,6 +44,11 @@ public record Payment(JsonObject json) {
         return json.list("operations", OperationDetails::new);
     }
 
+    /** The hold that it places, takes or releases. The id of a new hold can change until this payment is final. */
+    public Optional<HoldDetails> hold() {
+        return operations().stream().flatMap(each -> each.hold().stream()).findFirst();
+    }
+
     /** The fee of its transaction. A raise or a cancellation makes it higher than the requested one. */
     public Coins fee() {
         return Coins.ofMon(json.findNumber("offeredFee").orElseGet(() -> json.number("fee")));

@@ -50,7 +50,7 @@ public record Received(JsonObject json) {
     }
 
     /** The operations that concern the account, one for each lot; empty for coins. Check their kind: they include
-     * redemptions and refunds at a shop, and what an issuer reclaims or revokes. */
+     * redemptions and refunds at a shop, what an issuer reclaims or revokes, and holds, which are not paid yet. */
     public List<OperationDetails> operations() {
         return json.list("operations", OperationDetails::new);
     }

@@ -59,6 +59,11 @@ public record ServiceStatus(JsonObject json) {
         return json.findNumber("rules").orElse(1) >= 3;
     }
 
+    /** Whether the network's rules include holds. It is false while the wallet has no node to ask. */
+    public boolean hasHolds() {
+        return json.findNumber("rules").orElse(1) >= 4;
+    }
+
     /** The time by which points expire. On a test network it can be ahead of the machine's clock. */
     public Optional<Instant> ledgerTime() {
         return json.find("ledgerTimeMillis").map(millis -> json.instant("ledgerTimeMillis"));

@@ -104,6 +104,7 @@ class QuorumDemoIT {
                 .contains(
                         "is final on node-1, node-2, node-3, node-4",
                         "signed that it is final",
+                        "A got 100 DEMO1, and B got 0.1 coins",
                         "300 DEMO1 return with their expiry dates, and 15 DEMO1 are taken back",
                         "700 DEMO1 issued, 120 redeemed, 80 expired, 500 outstanding",
                         "Every step held");
