@@ -56,7 +56,7 @@ class HouseRulesTest extends PackageRules {
             Map.entry("node", Set.of("asset")),
             Map.entry("received", Set.of("key", "asset")),
             Map.entry("transfer", Set.of("problem", "asset", "key", "node", "received")),
-            Map.entry("payment", Set.of("problem", "asset", "access", "key", "policy", "node", "transfer")),
+            Map.entry("payment", Set.of("problem", "asset", "access", "key", "policy", "node", "received", "transfer")),
             Map.entry("listing", Set.of("asset", "key", "received", "transfer")),
             Map.entry("books", Set.of("problem", "key", "node", "transfer")),
             Map.entry("webhook", Set.of("key", "transfer")),

@@ -21,22 +21,15 @@ public final class BenchOrders {
     private BenchOrders() {}
 
     public static AssetOrders of(WalletBench wallet, SpendingRules rules) {
+        Assets assets = new Assets(wallet.nodes());
+        return new AssetOrders(assets, new JdbcWalletStore(wallet.database()), preparer(wallet, assets), transfers(wallet, rules));
+    }
+
+    static AssetPreparer preparer(WalletBench wallet, Assets assets) {
         Clock clock = wallet.clock();
         WalletDatabase database = wallet.database();
-        Assets assets = new Assets(wallet.nodes());
-        RefundPreparer refunds = new RefundPreparer(wallet.nodes(), wallet.store(), new JdbcChainStore(database));
-        return new AssetOrders(
-                assets,
-                new JdbcWalletStore(database),
-                new AssetPreparer(
-                        wallet.nodes(),
-                        new AccountViews(wallet.nodes(), clock),
-                        assets,
-                        new JdbcValidityStore(database),
-                        refunds,
-                        new Fees(wallet.nodes(), clock),
-                        new Deadlines(Duration.ofHours(1), null, clock)),
-                transfers(wallet, rules));
+        return new AssetPreparer(wallet.nodes(), new AccountViews(wallet.nodes(), clock), assets, new JdbcValidityStore(database),
+                new RefundPreparer(wallet.nodes(), wallet.store(), new JdbcChainStore(database)), new Fees(wallet.nodes(), clock), new Deadlines(Duration.ofHours(1), null, clock));
     }
 
     static TransferSubmitter transfers(WalletBench wallet, SpendingRules rules) {
@@ -53,7 +46,7 @@ public final class BenchOrders {
         return new PayoutSubmitter(wallet.wallets(), wallet.engine().payouts(), rules, paidRequests(wallet));
     }
 
-    private static PaidRequests paidRequests(WalletBench wallet) {
+    static PaidRequests paidRequests(WalletBench wallet) {
         return new PaidRequests(wallet.engine().writer(), wallet.engine().phase());
     }
 }

@@ -14,7 +14,7 @@ public final class HoldViews {
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record WalletLegView(
             long amount,
-            @Schema(examples = "1.50000000") @Nullable String coins,
+            @Schema(examples = "1.5") @Nullable String coins,
             @Nullable String asset,
             @Schema(examples = "POINT") @Nullable String symbol,
             @Nullable Integer decimals,

@@ -1,5 +1,9 @@
 package dev.rensa.wallet.shop.lostkey;
 
+import dev.rensa.protocol.transaction.HoldOperation;
+import dev.rensa.protocol.transaction.HoldTerms;
+import dev.rensa.protocol.transaction.Leg;
+import java.util.Map;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -125,6 +129,22 @@ class LostKeyRecoveriesTest {
 
         assertThat(shop.wallet.current(outrun).state()).isEqualTo(TransferState.FAILED);
         assertThat(shop.wallet.current(outrun).reason()).contains("keeps moving");
+    }
+
+    @Test
+    void shouldRecoverWhatTheFinderHasHeldForAnAccomplice() {
+        long deadline = chain.timeMillis() + HoldTerms.MAX_AHEAD_MILLIS;
+        List<AssetOperation> holds = IntStream.range(0, 100)
+                .<AssetOperation>mapToObj(salt -> new HoldOperation.Place(
+                        new HoldTerms(lost, ACCOMPLICE, new Leg(points.id(), Day.NEVER, 1_000), Leg.NONE, deadline, salt, "")))
+                .toList();
+        chain.mineExactly(List.of(AssetBody.of(Genesis.networkId(chain.network()), lost, 0, holds).sign(finder, chain.network(), new byte[32])));
+
+        String id = shop.recoveries.start(points, lost, NEW_ACCOUNT, "local").recovery().id();
+        shop.runUntil(() -> !shop.recoveries.find(id).orElseThrow().recovery().isOpen());
+
+        assertThat(shop.recoveries.find(id).orElseThrow().state()).isEqualTo("final");
+        assertThat(shop.lots(NEW_ACCOUNT, points.id())).containsExactly(Map.entry(Day.NEVER, 100_000L));
     }
 
     private void passOnePoint() {

@@ -1,0 +1,67 @@
+package dev.rensa.network.fault;
+
+import java.time.Duration;
+import java.io.IOException;
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.Objects;
+import dev.rensa.fixture.Patience;
+import java.util.Set;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.util.concurrent.atomic.AtomicReference;
+/** Calls a service as a careful program does: it repeats each request until the answer is certain. Thread-safe. */
+final class PatientClient {
+
+    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final HttpClient HTTP = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+    private static final Set<String> ENDS = Set.of("final", "failed", "replaced", "expired");
+
+    private final URI service;
+
+    PatientClient(URI service) {
+        this.service = service;
+    }
+
+    JsonNode get(String path) {
+        return certain(request(path).build(), _ -> true);
+    }
+
+    /** Single quotes in the body stand for double ones. */
+    JsonNode post(String path, String body) {
+        return certain(withBody(path, body).build(), _ -> true);
+    }
+
+    /** Returns the transfer when it has ended, or the refusal. */
+    JsonNode pay(String path, String key, String body) {
+        return certain(
+                withBody(path, body).header("Idempotency-Key", key).header("Prefer", "wait=5").build(),
+                answer -> answer.has("code") || ENDS.contains(answer.path("state").asText()));
+    }
+
+    private HttpRequest.Builder request(String path) {
+        return HttpRequest.newBuilder(service.resolve(path)).timeout(Duration.ofSeconds(10));
+    }
+
+    private HttpRequest.Builder withBody(String path, String body) {
+        return request(path).header("Content-Type", "application/json").POST(HttpRequest.BodyPublishers.ofString(body.replace('\'', '"')));
+    }
+
+    private static JsonNode certain(HttpRequest request, Predicate<JsonNode> isCertain) {
+        AtomicReference<JsonNode> last = new AtomicReference<>(JSON.nullNode());
+        Await.until(request + " has a certain answer", Patience.BOUND, Duration.ofMillis(200), last::toString, () -> {
+            try {
+                HttpResponse<String> response = HTTP.send(request, HttpResponse.BodyHandlers.ofString());
+                last.set(JSON.readTree(response.body()));
+                return response.statusCode() < 500 && response.statusCode() != 429 && isCertain.test(last.get());
+            } catch (IOException e) {
+                return false;
+            } catch (InterruptedException e) {
+                throw new AssertionError(e);
+            }
+        });
+        return Objects.requireNonNull(last.get());
+    }
+}
