@@ -12,7 +12,7 @@ record ProofHeader(
         long slot,
         boolean endsEpoch) {
 
-    static final int NEWEST_RULES = 3;
+    static final int NEWEST_RULES = 4;
 
     private static final int BYTES = 160;
 

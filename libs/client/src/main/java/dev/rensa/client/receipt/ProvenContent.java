@@ -4,7 +4,6 @@ import dev.rensa.client.amount.Quantity;
 import dev.rensa.client.json.JsonObject;
 import java.time.LocalDate;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -70,7 +69,10 @@ final class ProvenContent {
 
     private JsonObject transaction(long version, byte[] bytes) {
         ProofBytes in = new ProofBytes(bytes);
-        ProofBytes.require(in.unsigned(1) == version, "its version is not that of its transaction");
+        long first = in.unsigned(1);
+        // A joint account sends the bodies of versions 1 and 2 as versions 3 and 4.
+        boolean isJoint = first == version + 2;
+        ProofBytes.require(isJoint || first == version, "its version is not that of its transaction");
         ProofBytes.require(
                 network.hash().startsWith(ProofBytes.hex(in.bytes(4))), "the transaction is for another network");
         byte[] sender = in.hash32();
@@ -90,15 +92,15 @@ final class ProvenContent {
                     .with("validUntilMillis", in.u64())
                     .with("operations", operations(new ProofBytes(in.sized16())));
         }
-        byte[] signature = in.bytes(ProofBytes.SIGNATURE_BYTES);
+        byte[] digest = ProofBytes.tagged("rensa/transaction", ProofBytes.unhex(network.hash()), in.since(0));
+        if (isJoint) {
+            json = json.with("joint", ProvenSigners.read(in, sender, digest));
+        } else {
+            ProofBytes.require(
+                    Bip340.verify(sender, digest, in.bytes(ProofBytes.SIGNATURE_BYTES)),
+                    "the transaction's signature is wrong");
+        }
         in.end();
-        byte[] signed = Arrays.copyOf(bytes, bytes.length - ProofBytes.SIGNATURE_BYTES);
-        ProofBytes.require(
-                Bip340.verify(
-                        sender,
-                        ProofBytes.tagged("rensa/transaction", ProofBytes.unhex(network.hash()), signed),
-                        signature),
-                "the transaction's signature is wrong");
         return json;
     }
 

@@ -56,6 +56,11 @@ public record ProvenPayment(JsonObject json) {
         return json.text("sender");
     }
 
+    /** The keys that have signed for a joint account, in hexadecimal digits; empty for an ordinary sender. */
+    public List<String> signers() {
+        return json.has("joint") ? json.object("joint").texts("signers") : List.of();
+    }
+
     /** The address that received the coins; empty if it has operations. */
     public Optional<String> recipient() {
         return json.findText("recipient");

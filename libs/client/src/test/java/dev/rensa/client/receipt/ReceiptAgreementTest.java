@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.assertj.core.api.Assertions.tuple;
 
 import dev.rensa.client.amount.Quantity;
+import dev.rensa.protocol.api.JointView;
 import dev.rensa.protocol.api.asset.OperationView;
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.block.BlockHeader;
@@ -135,6 +136,24 @@ class ReceiptAgreementTest {
                 .containsExactly(Quantity.of("-1.5", "GIFT"), Quantity.of("-0.05", "GIFT"));
         assertThat(verdict(asset("genesis"), asset("invalid-under-rules-2"), null))
                 .isFalse();
+    }
+
+    /** The tests of the browser and of Python read the same verdicts. */
+    @ParameterizedTest
+    @CsvFileSource(files = "../protocol/src/test/resources/vectors/joint/verdicts.csv", numLinesToSkip = 1)
+    void shouldAgreeOnJointAccounts(String name, boolean valid) {
+        assertThat(verdict(joint("genesis"), joint(name), null)).isEqualTo(valid);
+    }
+
+    @Test
+    void shouldNameTheSignersOfAJointAccountAndProveItsStatement() throws InvalidReceiptException {
+        ReceiptVerifier verifier = ReceiptVerifier.of(joint("genesis"));
+        JointView expected = JointView.of(
+                Receipt.parse(joint("payment")).transaction().joint().orElseThrow());
+
+        assertThat(verifier.verify(joint("payment")).signers()).hasSize(2).isEqualTo(expected.signers());
+        assertThat(verifier.verify(joint("statement")).statements().get(0).issued())
+                .isEqualTo(Quantity.of("200", "POINT"));
     }
 
     @Test
@@ -353,6 +372,10 @@ class ReceiptAgreementTest {
 
     private static String asset(String name) {
         return read(VECTORS + "assets/" + name + ".json");
+    }
+
+    private static String joint(String name) {
+        return read(VECTORS + "joint/" + name + ".json");
     }
 
     private static String read(String file) {
