@@ -10,6 +10,8 @@ test_tools_install() {
     command -v zsh >/dev/null || missing="$missing zsh"
     command -v wrk >/dev/null || missing="$missing wrk"
     command -v rclone >/dev/null || missing="$missing rclone"
+    command -v softhsm2-util >/dev/null || missing="$missing softhsm2"
+    command -v pkcs11-tool >/dev/null || missing="$missing opensc"
     command -v promtool >/dev/null || missing="$missing prometheus"
     command -v shellcheck >/dev/null || missing="$missing shellcheck"
     command -v npm >/dev/null || missing="$missing nodejs npm"

@@ -9,6 +9,7 @@ import dev.rensa.cli.command.ContactCommands;
 import dev.rensa.cli.command.GuardianCommands;
 import dev.rensa.cli.command.HistoryCommand;
 import dev.rensa.cli.command.IssuerCommands;
+import dev.rensa.cli.command.JointCommands;
 import dev.rensa.cli.command.KeyCommands;
 import dev.rensa.cli.command.LedgerCommands;
 import dev.rensa.cli.command.MoveInCommand;
@@ -16,6 +17,7 @@ import dev.rensa.cli.command.NetworkCommands;
 import dev.rensa.cli.command.PayCommands;
 import dev.rensa.cli.command.PaymentCommands;
 import dev.rensa.cli.command.PayoutCommand;
+import dev.rensa.cli.command.Proposing;
 import dev.rensa.cli.command.ReceiptCommands;
 import dev.rensa.cli.command.StatementCommand;
 import dev.rensa.cli.command.StatusCommand;
@@ -62,6 +64,7 @@ final class CommandCatalog {
             CardCommands.class,
             TillCommands.class,
             GuardianCommands.class,
+            JointCommands.class,
             ContactCommands.class,
             KeyCommands.class,
             ApprovalCommands.class,
@@ -80,6 +83,7 @@ final class CommandCatalog {
 
     CommandCatalog(WalletSession session) {
         this.terminal = session.terminal();
+        NodeSession nodes = new NodeSession(terminal);
         Map<Class<?>, Object> shared = Map.of(
                 Terminal.class,
                 terminal,
@@ -88,7 +92,9 @@ final class CommandCatalog {
                 Sending.class,
                 new Sending(session),
                 NodeSession.class,
-                new NodeSession(terminal));
+                nodes,
+                Proposing.class,
+                new Proposing(nodes));
         this.factory = new CommandLine.IFactory() {
             @Override
             public <K> K create(Class<K> type) throws Exception {

@@ -2,16 +2,13 @@ package dev.rensa.cli.command;
 
 import dev.rensa.cli.session.NodeSession;
 import dev.rensa.cli.terminal.Terminal;
-import dev.rensa.cli.terminal.UserFiles;
 import dev.rensa.client.json.JsonObject;
 import dev.rensa.protocol.address.Address;
 import dev.rensa.protocol.crypto.PrivateKey;
-import dev.rensa.protocol.mnemonic.Mnemonic;
+import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.transaction.AssetOperation.Appoint;
 import dev.rensa.protocol.transaction.AssetOperation.HandOver;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.security.SecureRandom;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -22,8 +19,6 @@ import picocli.CommandLine.Option;
  */
 @Command(name = "guardian", description = "Recover an asset with recovery words that no service has.")
 public final class GuardianCommands {
-
-    private static final int WORDS = 24;
 
     private GuardianCommands() {}
 
@@ -49,11 +44,10 @@ public final class GuardianCommands {
                     String prefix,
             @Mixin Terminal terminal) {
 
-        try (Mnemonic mnemonic = Mnemonic.generate(new SecureRandom(), WORDS);
-                PrivateKey key = GuardianOrder.keyOf(mnemonic, terminal)) {
+        // An invalid prefix must leave no file.
+        var _ = new Address(prefix, PublicKey.ZERO);
+        try (PrivateKey key = RecoveryWords.GUARDIAN.create(file, terminal)) {
             String address = new Address(prefix, key.publicKey()).toString();
-            UserFiles.createSecret(file);
-            UserFiles.write(file, (mnemonic.words() + "\n").getBytes(StandardCharsets.UTF_8));
             terminal.note("The recovery words are in " + file
                     + ". Whoever has them can take over the assets that this address guards.");
             terminal.result(JsonObject.EMPTY.with("address", address));

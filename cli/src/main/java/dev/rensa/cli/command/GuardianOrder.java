@@ -2,10 +2,8 @@ package dev.rensa.cli.command;
 
 import dev.rensa.cli.session.NodeSession;
 import dev.rensa.cli.terminal.CommandFailure;
-import dev.rensa.cli.terminal.Display;
 import dev.rensa.cli.terminal.ExitStatus;
 import dev.rensa.cli.terminal.Terminal;
-import dev.rensa.cli.terminal.UserFiles;
 import dev.rensa.client.http.HttpCall;
 import dev.rensa.client.json.JsonObject;
 import dev.rensa.protocol.address.Address;
@@ -15,18 +13,13 @@ import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PrivateKey;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.genesis.Genesis;
-import dev.rensa.protocol.mnemonic.AccountPath;
-import dev.rensa.protocol.mnemonic.InvalidMnemonicException;
-import dev.rensa.protocol.mnemonic.Mnemonic;
 import dev.rensa.protocol.money.Amount;
 import dev.rensa.protocol.transaction.AssetBody;
 import dev.rensa.protocol.transaction.AssetOperation;
 import dev.rensa.protocol.transaction.Transaction;
-import fr.acinq.secp256k1.Secp256k1;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -53,17 +46,6 @@ final class GuardianOrder {
                     "the guardian's recovery words; - is standard input. Their passphrase is RENSA_WORDS_PASSPHRASE")
     Path file = Path.of("");
 
-    static PrivateKey keyOf(Mnemonic mnemonic, Terminal terminal) {
-        requireNativeLibrary();
-        byte[] seed =
-                mnemonic.toSeed(terminal.variable("RENSA_WORDS_PASSPHRASE").orElse(""));
-        try {
-            return AccountPath.derive(seed, 0);
-        } finally {
-            Arrays.fill(seed, (byte) 0);
-        }
-    }
-
     /**
      * Gives an account a role, and waits until that is final.
      *
@@ -75,7 +57,7 @@ final class GuardianOrder {
             BiFunction<AssetId, PublicKey, AssetOperation> operation,
             NodeSession session) {
         Terminal terminal = session.terminal();
-        try (PrivateKey key = readKey(terminal)) {
+        try (PrivateKey key = RecoveryWords.GUARDIAN.read(file, terminal)) {
             NodeSession.Reached node = session.reach().getFirst();
             String prefix = node.status().text("addressPrefix");
             Address named = parse(address, prefix);
@@ -100,32 +82,6 @@ final class GuardianOrder {
                     .with("transactionId", signed.id().toHex()));
             terminal.say("Final: " + named + " is the " + role + " of " + name + ".");
             terminal.say("  transaction " + signed.id());
-        }
-    }
-
-    private static void requireNativeLibrary() {
-        try {
-            var _ = Secp256k1.get();
-        } catch (IllegalStateException | LinkageError e) {
-            throw new CommandFailure(
-                    ExitStatus.USAGE,
-                    "no-native-library",
-                    "This command needs the native library secp256k1, which this copy cannot load on "
-                            + System.getProperty("os.name") + " (" + System.getProperty("os.arch")
-                            + "). If the temporary folder " + System.getProperty("java.io.tmpdir")
-                            + " is mounted with noexec or is read-only, name another one with"
-                            + " JAVA_TOOL_OPTIONS=-Djava.io.tmpdir=FOLDER. Otherwise build the command line on this"
-                            + " machine, or run it where it was built.");
-        }
-    }
-
-    private PrivateKey readKey(Terminal terminal) {
-        String words = UserFiles.readText(file, Mnemonic.MAX_TEXT_LENGTH, terminal);
-        try (Mnemonic mnemonic = Mnemonic.parse(words.strip())) {
-            return keyOf(mnemonic, terminal);
-        } catch (InvalidMnemonicException e) {
-            throw new CommandFailure(
-                    ExitStatus.USAGE, "invalid-mnemonic", Display.sentence(String.valueOf(e.getMessage())));
         }
     }
 

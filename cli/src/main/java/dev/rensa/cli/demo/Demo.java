@@ -6,6 +6,7 @@ import dev.rensa.cli.rest.NodeClient;
 import dev.rensa.cli.rest.UnansweredException;
 import dev.rensa.client.Rensa;
 import dev.rensa.protocol.api.StatusView;
+import dev.rensa.protocol.block.RulesVersion;
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,6 +36,10 @@ public final class Demo {
         List<Step> steps = new ArrayList<>(new FinalityStory(stage).steps());
         if (stage.wallet().status().hasAssets()) {
             steps.addAll(new CafeStory(stage, hasLab).steps());
+        }
+        StatusView.LedgerView ledger = stage.first().status().ledger();
+        if (ledger != null && ledger.rules() >= RulesVersion.JOINT) {
+            steps.addAll(new TreasuryStory(stage).steps());
         }
         stage.printer().tell(steps);
     }

@@ -1,6 +1,8 @@
 package dev.rensa.cli.rest;
 
+import dev.rensa.client.error.RefusalException;
 import dev.rensa.client.http.HttpCall;
+import dev.rensa.client.joint.JointLedger;
 import dev.rensa.client.json.JsonObject;
 import dev.rensa.protocol.api.AccountView;
 import dev.rensa.protocol.api.BatchView;
@@ -57,6 +59,17 @@ public class NodeClient {
     /** Returns the answer with all its fields, because {@code --json} also prints those of a newer node. */
     public JsonObject send(HttpCall call) {
         return http.send(call);
+    }
+
+    /** The steps of joint accounts at this node. */
+    public JointLedger jointLedger() {
+        return JointLedger.over(call -> {
+            try {
+                return send(call);
+            } catch (RefusedException refusal) {
+                throw new RefusalException(refusal.status(), refusal.code(), refusal.detail(), -1);
+            }
+        });
     }
 
     public StatusView status() {

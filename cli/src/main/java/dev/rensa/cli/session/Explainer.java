@@ -5,6 +5,7 @@ import dev.rensa.cli.terminal.Display;
 import dev.rensa.cli.terminal.ExitStatus;
 import dev.rensa.cli.terminal.Terminal;
 import dev.rensa.client.error.ApprovalPendingException;
+import dev.rensa.client.error.JointException;
 import dev.rensa.client.error.NotFinalException;
 import dev.rensa.client.error.PaymentFailedException;
 import dev.rensa.client.error.PayoutIncompleteException;
@@ -46,6 +47,11 @@ public final class Explainer {
             case PaymentFailedException failed -> failed(failed.payment());
             case ApprovalPendingException pending -> pending(pending.approval());
             case PayoutIncompleteException incomplete -> incomplete(incomplete.payout());
+            case JointException joint ->
+                new CommandFailure(
+                        joint.code().startsWith("invalid-") ? ExitStatus.USAGE : ExitStatus.REFUSED,
+                        joint.code(),
+                        String.valueOf(joint.getMessage()));
             default -> internal(thrown);
         };
     }

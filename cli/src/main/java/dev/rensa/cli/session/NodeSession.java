@@ -7,7 +7,9 @@ import dev.rensa.cli.rest.UnansweredException;
 import dev.rensa.cli.terminal.CommandFailure;
 import dev.rensa.cli.terminal.ExitStatus;
 import dev.rensa.cli.terminal.Terminal;
+import dev.rensa.client.error.RefusalException;
 import dev.rensa.client.http.HttpCall;
+import dev.rensa.client.joint.JointLedger;
 import dev.rensa.client.json.JsonObject;
 import dev.rensa.protocol.text.HeaderKey;
 import dev.rensa.transport.NoAnswerException;
@@ -19,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
@@ -60,36 +63,47 @@ public final class NodeSession {
 
         /** Sends a call, and names this node in a failure. */
         public JsonObject ask(HttpCall call) {
+            ExitStatus lost = call.method().equals("GET") ? ExitStatus.UNAVAILABLE : ExitStatus.OPEN;
             try {
                 return client.send(call);
             } catch (RefusedException refusal) {
-                throw isTemporary(refusal) ? unanswered(call) : refused(refusal);
+                throw isTemporary(refusal.status(), refusal.code())
+                        ? unanswered(lost)
+                        : refused(refusal.code(), refusal.detail());
             } catch (UnansweredException | IllegalArgumentException e) {
-                throw unanswered(call);
+                throw unanswered(lost);
             }
         }
 
-        private static boolean isTemporary(RefusedException refusal) {
-            return refusal.status() >= 500
-                    || refusal.status() == 408
-                    || (refusal.status() == 429 && refusal.code().isEmpty());
+        /** Runs steps of a joint account, and names this node in a failure. */
+        public <T> T withJointLedger(Function<JointLedger, T> steps) {
+            try (JointLedger ledger = client.jointLedger()) {
+                return steps.apply(ledger);
+            } catch (RefusalException refusal) {
+                throw isTemporary(refusal.status(), refusal.code())
+                        ? unanswered(ExitStatus.UNAVAILABLE)
+                        : refused(refusal.code(), refusal.detail());
+            } catch (UnansweredException e) {
+                throw unanswered(ExitStatus.UNAVAILABLE);
+            }
         }
 
-        private CommandFailure refused(RefusedException refusal) {
-            String hint = switch (refusal.code()) {
+        private static boolean isTemporary(int status, String code) {
+            return status >= 500 || status == 408 || (status == 429 && code.isEmpty());
+        }
+
+        private CommandFailure refused(String code, String detail) {
+            String hint = switch (code) {
                 case "admin-key-required" -> " Put its admin key into RENSA_ADMIN_KEY.";
                 case "unsafe-change" -> " To insist with this command, add --force.";
                 default -> "";
             };
-            return new CommandFailure(
-                    ExitStatus.REFUSED, refusal.code(), name() + " refuses: " + refusal.detail() + "." + hint);
+            return new CommandFailure(ExitStatus.REFUSED, code, name() + " refuses: " + detail + "." + hint);
         }
 
-        private CommandFailure unanswered(HttpCall call) {
+        private CommandFailure unanswered(ExitStatus exit) {
             return new CommandFailure(
-                    call.method().equals("GET") ? ExitStatus.UNAVAILABLE : ExitStatus.OPEN,
-                    "no-answer",
-                    name() + " does not answer. Look at its state before you repeat the command.");
+                    exit, "no-answer", name() + " does not answer. Look at its state before you repeat the command.");
         }
     }
 
@@ -134,7 +148,7 @@ public final class NodeSession {
             throw new CommandFailure(
                     ExitStatus.REFUSED,
                     "no-quorum",
-                    "This network mines, so it has neither validators nor a ledger clock. Start a new one with"
+                    "This network mines, so it has no validators, ledger clock or joint accounts. Start a new one with"
                             + " `./rensa reset` and `./rensa up --quorum 4`.");
         }
         return nodes;

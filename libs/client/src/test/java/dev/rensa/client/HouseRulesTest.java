@@ -15,19 +15,32 @@ class HouseRulesTest extends PackageRules {
         super(
                 "dev.rensa.client",
                 Map.of(
-                        "amount", Set.of(),
-                        "json", Set.of(),
-                        "view", Set.of("amount", "json"),
-                        "error", Set.of("json", "view"),
-                        "request", Set.of("amount", "json", "view"),
-                        "http", Set.of("error", "json"),
-                        "event", Set.of("amount", "error", "http", "json", "view"),
-                        "receipt", Set.of("amount", "error", "json", "view")));
+                        "amount",
+                        Set.of(),
+                        "json",
+                        Set.of(),
+                        "view",
+                        Set.of("amount", "json"),
+                        "error",
+                        Set.of("json", "view"),
+                        "request",
+                        Set.of("amount", "json", "view"),
+                        "http",
+                        Set.of("error", "json"),
+                        "event",
+                        Set.of("amount", "error", "http", "json", "view"),
+                        "joint",
+                        Set.of("amount", "error", "http", "json", "receipt", "request"),
+                        "receipt",
+                        Set.of("amount", "error", "json", "view")));
     }
 
     @Test
     void shouldNeedOnlyTheJdkAndOneParserAndLogNothing() {
         classes()
+                // Its dependency is optional.
+                .that()
+                .doNotHaveSimpleName("WordsSignature")
                 .should()
                 .onlyDependOnClassesThat(DescribedPredicate.describe(
                         "are permitted",

@@ -62,7 +62,7 @@ final class GenesisCommand implements Callable<Integer> {
     private static final Duration LONGEST_LEAD = Duration.ofMinutes(1);
 
     /** Options that say who owns the coins. */
-    private static final List<String> OWNERS = List.of("--owner", "--accounts-of", "--for-tests");
+    private static final List<String> OWNERS = List.of("--owner", "--signer", "--accounts-of", "--for-tests");
 
     @Spec
     private @Nullable CommandSpec spec;
@@ -91,6 +91,16 @@ final class GenesisCommand implements Callable<Integer> {
             description = "address that receives the supply, from a wallet or ./rensa owner-key (default: a new "
                     + "account, whose recovery words are written to a file)")
     private @Nullable String owner;
+
+    @Option(
+            names = "--signer",
+            paramLabel = "LINE",
+            description =
+                    "a line from ./rensa joint key, once for each signer; their joint account receives the supply")
+    private List<String> signerLines = new ArrayList<>();
+
+    @Option(names = "--required", paramLabel = "N", description = "with --signer: how many of them must sign")
+    private int required;
 
     @Option(names = "--validators", description = "number of validators, 1 to 63 (default: ${DEFAULT-VALUE})")
     private int validators = 4;
@@ -122,7 +132,7 @@ final class GenesisCommand implements Callable<Integer> {
     @Option(
             names = "--rules",
             description =
-                    "version of the rules: 3 has refunds, 2 assets; lower ones let older releases join (default: ${DEFAULT-VALUE})")
+                    "version of the rules: 4 has joint accounts, 3 refunds, 2 assets; lower ones let older releases join (default: ${DEFAULT-VALUE})")
     private int rules = RulesVersion.NEWEST;
 
     @Option(
@@ -168,13 +178,16 @@ final class GenesisCommand implements Callable<Integer> {
                         list -> list.members().stream().map(MemberLine::key).toList()))
                 .orElseGet(() -> Founders.keys(validatorKeys));
         Optional<Mnemonic> words = isOwnerNew() ? Optional.of(OwnerKeyCommand.newWords()) : Optional.empty();
-        Genesis genesis = genesis(keys, words);
-        List<String> next = folder.write(genesis, secrets, words, members);
+        Optional<Treasury> treasury =
+                isGiven("--signer") ? Optional.of(new Treasury(required, signerLines)) : Optional.empty();
+        Genesis genesis = genesis(keys, words, treasury);
+        List<String> next = folder.write(genesis, secrets, words, members, treasury.map(it -> it.accountFile(genesis)));
         PrintWriter out = command().getOut();
         out.println("Created the network " + Printable.line(genesis.name()) + " (" + genesis.networkHash()
                 + "). Validators: " + keys.size() + ", accounts: "
                 + genesis.allocations().size() + ".");
         summary(genesis).forEach(line -> out.println("  " + line));
+        treasury.ifPresent(it -> it.summary().forEach(line -> out.println("  " + line)));
         members.ifPresent(list -> list.members().forEach(member -> out.println("  validator     " + member)));
         out.println(new FaultTolerance(keys.size()).inWords());
         out.println();
@@ -218,6 +231,9 @@ final class GenesisCommand implements Callable<Integer> {
         if (accountsOf != null && isGiven("--supply")) {
             throw new SetupException("--accounts-of copies the supply of that network: leave --supply out.");
         }
+        if (isGiven("--signer") != isGiven("--required")) {
+            throw new SetupException("--signer and --required belong together: give both.");
+        }
         if (accountsOf == null && height != null) {
             throw new SetupException("--at needs --accounts-of.");
         }
@@ -251,7 +267,7 @@ final class GenesisCommand implements Callable<Integer> {
     }
 
     private boolean isOwnerNew() {
-        return owner == null && accountsOf == null && !forTests;
+        return owner == null && accountsOf == null && !forTests && !isGiven("--signer");
     }
 
     private InstallationSecrets newKeys() {
@@ -261,7 +277,7 @@ final class GenesisCommand implements Callable<Integer> {
         return new InstallationSecrets(validators, random);
     }
 
-    private Genesis genesis(List<PublicKey> keys, Optional<Mnemonic> words) {
+    private Genesis genesis(List<PublicKey> keys, Optional<Mnemonic> words, Optional<Treasury> treasury) {
         URI source = accountsOf;
         Optional<AccountCopy> copy =
                 source == null ? Optional.empty() : Optional.of(AccountCopy.read(source, Optional.ofNullable(height)));
@@ -286,7 +302,8 @@ final class GenesisCommand implements Callable<Integer> {
                     Block.MAX_TRANSACTION_BYTES / 2,
                     CoinOption.read("--minimum-fee", minimumFee),
                     copy.map(AccountCopy::allocations)
-                            .orElseGet(() -> List.of(new Allocation(owner(prefix, words), all()))),
+                            .orElseGet(() -> List.of(new Allocation(
+                                    treasury.map(Treasury::account).orElseGet(() -> owner(prefix, words)), all()))),
                     Optional.of(new QuorumRules(
                             new Validators(keys),
                             Duration.ofSeconds(heartbeatSeconds).toMillis(),

@@ -20,6 +20,7 @@ final class NetworkFolder {
     private static final String GENESIS = "genesis.json";
     private static final String PARTS = "genesis-parts.yaml";
     private static final String MEMBERS = "members.txt";
+    private static final String TREASURY = "treasury.json";
 
     /** With the hash and the longest suffix a name has at most 63 characters. */
     private static final int NAME_LETTERS = 40;
@@ -49,7 +50,7 @@ final class NetworkFolder {
      */
     NetworkFolder(Path directory, boolean forTests) {
         this.forTests = forTests;
-        this.folder = new OutputFolder(directory, GENESIS, PARTS, SECRETS, VALUES, WORDS, MEMBERS);
+        this.folder = new OutputFolder(directory, GENESIS, PARTS, SECRETS, VALUES, WORDS, MEMBERS, TREASURY);
     }
 
     /**
@@ -57,13 +58,15 @@ final class NetworkFolder {
      *
      * @param secrets empty if other organisations have the validators' keys
      * @param members the founders of a closed network
+     * @param treasury the account file, if a joint account owns the coins
      * @return lines that describe the files and the next steps
      */
     List<String> write(
             Genesis genesis,
             Optional<InstallationSecrets> secrets,
             Optional<Mnemonic> words,
-            Optional<MemberList> members) {
+            Optional<MemberList> members,
+            Optional<String> treasury) {
         // This can fail, and must not leave a genesis whose keys were never written.
         secrets.ifPresent(_ -> folder.hideFromGit(SECRETS));
         words.ifPresent(_ -> folder.hideFromGit(WORDS));
@@ -73,6 +76,8 @@ final class NetworkFolder {
         String document = GenesisDocument.of(genesis).toJson() + "\n";
         members.ifPresent(list ->
                 folder.write(MEMBERS, list.toText(), "the names, keys and addresses of the members; not secret"));
+        treasury.ifPresent(file -> folder.write(
+                TREASURY, file, "the joint account that owns all coins; send it to every signer; not secret"));
         folder.write(GENESIS, document, "the rules and initial balances; every node needs it, and it is not secret");
         boolean inParts = document.length() > MAX_INLINE_CHARACTERS;
         String source = inParts ? writeParts(document, name + "-genesis") : "  document: |\n" + document.indent(4);

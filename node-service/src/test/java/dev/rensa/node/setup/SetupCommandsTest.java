@@ -3,6 +3,7 @@ package dev.rensa.node.setup;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
+import dev.rensa.client.joint.JointAccount;
 import dev.rensa.fixture.GitRepository;
 import dev.rensa.node.chain.BusyNode;
 import dev.rensa.node.fuzz.AssetSamples;
@@ -19,6 +20,9 @@ import dev.rensa.protocol.genesis.DevelopmentGenesis;
 import dev.rensa.protocol.genesis.Genesis;
 import dev.rensa.protocol.genesis.GenesisDocument;
 import dev.rensa.protocol.genesis.QuorumRules;
+import dev.rensa.protocol.joint.Ecdsa;
+import dev.rensa.protocol.joint.JointPolicy;
+import dev.rensa.protocol.joint.SignerKey;
 import dev.rensa.protocol.member.ValidatorKeyText;
 import dev.rensa.protocol.mnemonic.AccountPath;
 import dev.rensa.protocol.mnemonic.Mnemonic;
@@ -56,6 +60,28 @@ class SetupCommandsTest {
     private Path directory;
 
     private final ByteArrayOutputStream said = new ByteArrayOutputStream();
+
+    @Test
+    void shouldGiveTheCoinsToAJointAccountOnlyIfItCanSpendThem() throws IOException {
+        SignerKey key = Ecdsa.keyOf(PrivateKey.of(HexFormat.of().parseHex("01".repeat(32))));
+        String signer = "--signer=bank=" + key;
+
+        assertThat(run("genesis", "--name=Club", signer, "--required=1", "--rules=3"))
+                .isOne();
+        assertThat(run("genesis", "--name=Club", signer, "--required=2")).isOne();
+        assertThat(run("genesis", "--name=Club", signer)).isOne();
+        assertThat(run("genesis", "--name=Club", signer, "--required=1", "--for-tests"))
+                .isOne();
+        assertThat(directory.resolve("network")).doesNotExist();
+        assertThat(run("genesis", "--name=Club", signer, "--required=1")).isZero();
+
+        assertThat(genesis("network")
+                        .allocatesTo(JointPolicy.of(1, List.of(key)).account()))
+                .isTrue();
+        assertThat(JointAccount.parse(read("network/treasury.json")).networkHash())
+                .isEqualTo(genesis("network").networkHash().toHex());
+        assertThat(directory.resolve("network/owner-words.txt")).doesNotExist();
+    }
 
     @Test
     void shouldFoundANetworkFromMemberLinesAndAnOwnersAddress() throws IOException {

@@ -9,6 +9,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the signed transaction of a receipt into the fields that the wallet's API uses. */
@@ -47,6 +48,21 @@ final class ProvenContent {
     }
 
     static JsonObject read(TrustedNetwork network, long version, byte[] transaction, List<String> definitions) {
+        return read(network, definitions, content -> content.transaction(version, transaction));
+    }
+
+    /** Reads what the signers of a joint account sign. */
+    static JsonObject readUnsigned(TrustedNetwork network, byte[] transaction, List<String> definitions) {
+        ProofBytes in = new ProofBytes(transaction);
+        long first = in.unsigned(1);
+        ProofBytes.require(first == 3 || first == 4, "it is no transaction of a joint account");
+        JsonObject json = read(network, definitions, content -> content.body(first - 2, in, JsonObject.EMPTY));
+        in.end();
+        return json;
+    }
+
+    private static JsonObject read(
+            TrustedNetwork network, List<String> definitions, Function<ProvenContent, JsonObject> reader) {
         ProvenContent content = new ProvenContent(network);
         List<String> ids = new ArrayList<>();
         for (String definition : definitions) {
@@ -56,7 +72,7 @@ final class ProvenContent {
             content.definitions.put(read.text("id"), read);
             ids.add(read.text("id"));
         }
-        JsonObject json = content.transaction(version, transaction);
+        JsonObject json = reader.apply(content);
         ProofBytes.require(
                 ids.equals(List.copyOf(content.mentioned)),
                 "its definitions are not those of the transaction's assets");
@@ -73,13 +89,26 @@ final class ProvenContent {
         // A joint account sends the bodies of versions 1 and 2 as versions 3 and 4.
         boolean isJoint = first == version + 2;
         ProofBytes.require(isJoint || first == version, "its version is not that of its transaction");
+        JsonObject json =
+                body(version, in, JsonObject.EMPTY.with("transactionId", ProofBytes.hex(ProofBytes.hash(bytes))));
+        byte[] sender = AddressText.key(network.addressPrefix(), json.text("sender"));
+        byte[] digest = ProofBytes.tagged("rensa/transaction", ProofBytes.unhex(network.hash()), in.since(0));
+        if (isJoint) {
+            json = json.with("joint", ProvenSigners.read(in, sender, digest));
+        } else {
+            ProofBytes.require(
+                    Bip340.verify(sender, digest, in.bytes(ProofBytes.SIGNATURE_BYTES)),
+                    "the transaction's signature is wrong");
+        }
+        in.end();
+        return json;
+    }
+
+    /** Adds the fields between the version and the signature. */
+    private JsonObject body(long version, ProofBytes in, JsonObject fields) {
         ProofBytes.require(
                 network.hash().startsWith(ProofBytes.hex(in.bytes(4))), "the transaction is for another network");
-        byte[] sender = in.hash32();
-        JsonObject json = JsonObject.EMPTY
-                .with("transactionId", ProofBytes.hex(ProofBytes.hash(bytes)))
-                .with("sender", network.address(sender))
-                .with("nonce", in.u64());
+        JsonObject json = fields.with("sender", address(in)).with("nonce", in.u64());
         if (version == 1) {
             json = json.with("recipient", address(in))
                     .with("amount", in.u64())
@@ -92,15 +121,6 @@ final class ProvenContent {
                     .with("validUntilMillis", in.u64())
                     .with("operations", operations(new ProofBytes(in.sized16())));
         }
-        byte[] digest = ProofBytes.tagged("rensa/transaction", ProofBytes.unhex(network.hash()), in.since(0));
-        if (isJoint) {
-            json = json.with("joint", ProvenSigners.read(in, sender, digest));
-        } else {
-            ProofBytes.require(
-                    Bip340.verify(sender, digest, in.bytes(ProofBytes.SIGNATURE_BYTES)),
-                    "the transaction's signature is wrong");
-        }
-        in.end();
         return json;
     }
 

@@ -106,6 +106,8 @@ class QuorumDemoIT {
                         "signed that it is final",
                         "300 DEMO1 return with their expiry dates, and 15 DEMO1 are taken back",
                         "700 DEMO1 issued, 120 redeemed, 80 expired, 500 outstanding",
+                        "This proposal has 1 of the 2 signatures that it needs",
+                        "submit the same proposal, and nothing is paid again",
                         "Every step held");
         assertThat(demo.exitCode()).isZero();
 

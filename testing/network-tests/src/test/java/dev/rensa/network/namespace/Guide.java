@@ -26,7 +26,8 @@ final class Guide {
     private static final Pattern PLACEHOLDER = Pattern.compile("\\b[A-Z_]+\\b");
 
     /** These may ask a question, and the test has no terminal. */
-    private static final Pattern ASKING = Pattern.compile("(?m)^\\./rensa (up --genesis|restore|validators remove).*");
+    private static final Pattern ASKING =
+            Pattern.compile("(?m)^\\./rensa (up --genesis|restore|validators remove|joint sign).*");
 
     private final Office office;
     private final Iterator<MatchResult> blocks;

@@ -56,7 +56,7 @@ class MembersGuideIT {
 
             // This payment has the last nonce, so no repeated one is still on its way afterwards.
             bank.awaitCoins(cafe, FIRST_PAYMENT + payments.count());
-            bank.run("./rensa pay 1000 --from owner --to " + cafe);
+            bank.run("./rensa pay 1000 --from mine --to " + cafe);
             for (String name : List.of("bank", "cafe", "bakery", "market", "auditor")) {
                 office.computer(name).awaitCoins(cafe, FIRST_PAYMENT + payments.count() + 1000);
             }
@@ -66,19 +66,41 @@ class MembersGuideIT {
 
     /** Returns the address of the café's wallet. */
     private String found() throws IOException {
-        copyLines(guide.follow("validator-key"));
+        Map<String, String> keys = guide.follow("validator-key");
+        copyLines(keys);
+        keys.forEach((name, output) ->
+                guide.copy(name.toUpperCase(Locale.ROOT) + "_SIGNER", "^(" + name + "=0\\w{65})$", output));
         guide.follow("genesis --name");
         for (String name : FOUNDERS) {
             office.computer("bank").send("network/genesis.json", office.computer(name));
             office.computer("bank").send("network/members.txt", office.computer(name));
+            office.computer("bank").send("network/treasury.json", office.computer(name));
         }
-        assertThat(guide.follow("up --genesis").get("cafe")).contains(FOUNDERS);
+        String treasury = guide.copy(
+                "TREASURY", "^account +(\\w+)$", guide.follow("joint show").get("cafe"));
+        assertThat(guide.follow("up --genesis").get("cafe")).contains(FOUNDERS).contains(treasury + " 1000000 TOWN");
         awaitValidators(FOUNDERS);
         assertThat(office.computer("cafe").openPorts()).containsExactly(7400);
         assertThat(office.computer("cafe").run("ls ..")).isEqualTo("cafe\n");
 
-        String cafe =
-                guide.copyAddress("CAFE_ADDRESS", guide.follow("wallet address").get("cafe"));
+        return payFromTheTreasury();
+    }
+
+    private String payFromTheTreasury() throws IOException {
+        Computer bank = office.computer("bank");
+        List<String> others = List.of("cafe", "bakery");
+        Map<String, String> addresses = guide.follow("wallet address");
+        guide.copyAddress("BANK_ADDRESS", addresses.get("bank"));
+        String cafe = guide.copyAddress("CAFE_ADDRESS", addresses.get("cafe"));
+        guide.follow("joint propose");
+        for (String name : others) {
+            bank.send("payment.json", office.computer(name));
+        }
+        guide.follow("joint sign");
+        for (String name : others) {
+            office.computer(name).run("cp payment.json " + name + ".json");
+            office.computer(name).send(name + ".json", bank);
+        }
         guide.follow("pay " + FIRST_PAYMENT);
         return cafe;
     }

@@ -1,0 +1,110 @@
+package dev.rensa.cli.command;
+
+import dev.rensa.cli.local.LinkEntry;
+import dev.rensa.cli.session.ThisMachine;
+import dev.rensa.cli.terminal.CommandFailure;
+import dev.rensa.cli.terminal.ExitStatus;
+import dev.rensa.cli.terminal.Terminal;
+import dev.rensa.cli.terminal.UserFiles;
+import dev.rensa.client.joint.JointAccount;
+import dev.rensa.client.joint.Proposal;
+import dev.rensa.client.joint.Signer;
+import dev.rensa.client.json.JsonObject;
+import dev.rensa.host.AtomicFile;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.UUID;
+import picocli.CommandLine.Option;
+
+/** The signer's own file of a joint account, and the files of proposals that are read against it. */
+final class AccountFile {
+
+    /** It contains the genesis, which can have a million accounts. */
+    static final int MAX_BYTES = 256 << 20;
+
+    /** Several times the largest transaction with its definitions and signatures. */
+    private static final int MAX_PROPOSAL_BYTES = 1 << 20;
+
+    @Option(
+            names = "--account",
+            required = true,
+            paramLabel = "FILE",
+            description = "your own file of the joint account, never one that came with a proposal")
+    Path file = Path.of("");
+
+    JointAccount read(Terminal terminal) {
+        JointAccount account = JointAccount.parse(UserFiles.readText(file, MAX_BYTES, terminal));
+        ThisMachine.network(terminal)
+                .flatMap(settings -> settings.links().find(LinkEntry.NETWORK))
+                .filter(own -> !own.equals(account.networkHash()))
+                .ifPresent(_ -> terminal.note("WARNING: " + file + " belongs to another network than this machine's."));
+        return account;
+    }
+
+    /** Reads one proposal from its copies. */
+    Proposal read(List<Path> copies, Terminal terminal) {
+        JointAccount account = read(terminal);
+        return copies.stream()
+                .map(copy -> read(account, copy, terminal))
+                .reduce(Proposal::combine)
+                .orElseThrow();
+    }
+
+    private static Proposal read(JointAccount account, Path copy, Terminal terminal) {
+        return Proposal.parse(account, UserFiles.readText(copy, MAX_PROPOSAL_BYTES, terminal));
+    }
+
+    /** Adds a proposal's signatures to its file, whole or not at all. It keeps those that the file has got meanwhile. */
+    static Proposal update(Path copy, Proposal proposal, Terminal terminal) throws IOException {
+        Proposal all = proposal.combine(read(proposal.account(), copy, terminal));
+        try (AtomicFile next = new AtomicFile(copy.toRealPath(), ".rensa-" + UUID.randomUUID())) {
+            next.keepPermissions();
+            Files.writeString(next.draft(), all.toJson() + "\n");
+            next.commit();
+        }
+        return all;
+    }
+
+    /** Writes a new file. An existing one may have signatures, or be the account that a signer has checked. */
+    static void create(Path target, String json) {
+        if (Files.exists(target, LinkOption.NOFOLLOW_LINKS)) {
+            throw new CommandFailure(ExitStatus.USAGE, "file", target + " exists already. Name a new file.");
+        }
+        UserFiles.write(target, (json + "\n").getBytes(StandardCharsets.UTF_8));
+    }
+
+    static void show(JointAccount account, Terminal terminal) {
+        account.describe().forEach(terminal::say);
+        terminal.result(json(account));
+    }
+
+    static void show(Proposal proposal, Terminal terminal) {
+        proposal.describe().forEach(terminal::say);
+        terminal.result(json(proposal));
+    }
+
+    private static JsonObject json(JointAccount account) {
+        return JsonObject.EMPTY
+                .with("address", account.address())
+                .with("networkHash", account.networkHash())
+                .with("required", account.policy().required())
+                .with(
+                        "signers",
+                        account.policy().signers().stream()
+                                .map(Signer::toString)
+                                .toList());
+    }
+
+    static JsonObject json(Proposal proposal) {
+        return json(proposal.account())
+                .with("content", proposal.content())
+                .with("digest", HexFormat.of().formatHex(proposal.digest()))
+                .with("signed", proposal.signed().stream().map(Signer::name).toList())
+                .with("missing", proposal.missing());
+    }
+}

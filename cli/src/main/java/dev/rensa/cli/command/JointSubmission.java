@@ -1,0 +1,69 @@
+package dev.rensa.cli.command;
+
+import dev.rensa.cli.session.NodeSession;
+import dev.rensa.cli.terminal.CommandFailure;
+import dev.rensa.cli.terminal.ExitStatus;
+import dev.rensa.cli.terminal.Terminal;
+import dev.rensa.client.joint.Proposal;
+import dev.rensa.client.joint.Submission;
+import dev.rensa.client.receipt.ProvenPayment;
+import java.time.Duration;
+
+/** Submits a proposal, and turns its outcome into sentences and an exit status. */
+record JointSubmission(Proposal proposal, NodeSession session) {
+
+    private static final String REPEAT = " Submit it again, which is safe. Do not propose it anew.";
+
+    void run(Duration patience) {
+        Submission submission = submit(patience);
+        String nonce = "the nonce " + proposal.nonce();
+        String sentence = switch (submission.outcome()) {
+            case FINAL -> "Final: the proposal with " + nonce + " is carried out.";
+            case REPEATED -> "Repeated: this proposal was carried out before, and is final. Nothing was paid again.";
+            case CANCELLED -> throw never("cancelled", "This proposal was cancelled.", submission);
+            case NONCE_TAKEN -> throw never("nonce-used", "Another transaction has used " + nonce + ".", submission);
+            case QUEUED ->
+                throw open(
+                        "queued",
+                        "The node keeps this proposal with " + nonce + " until the account has used each earlier"
+                                + " nonce and has the money. Submit or cancel the earlier proposals first." + REPEAT);
+            case NOT_FINAL -> throw open("not-final", "This proposal is not final yet." + REPEAT);
+            case UNKNOWN ->
+                throw open(
+                        "unknown-outcome",
+                        "The account has used " + nonce + ", perhaps for this proposal, but the node has not proven"
+                                + " for what. Look at " + proposal.account().address() + " in the explorer, or repeat"
+                                + " this with a longer --timeout or another --node-url. Do not propose it anew.");
+        };
+        ProvenPayment proof = submission.proof().orElseThrow();
+        Terminal terminal = session.terminal();
+        terminal.result(proof.json().with("repeated", submission.outcome() == Submission.Outcome.REPEATED));
+        terminal.say(sentence);
+        terminal.say("  transaction " + proof.transactionId() + ", block " + proof.height());
+    }
+
+    private Submission submit(Duration patience) {
+        NodeSession.Reached node = session.reach().getFirst();
+        try (var _ = session.terminal().progress("Waiting for the proposal")) {
+            return node.withJointLedger(ledger -> ledger.submit(proposal, patience));
+        } catch (CommandFailure failure) {
+            if (failure.status() == ExitStatus.UNAVAILABLE) {
+                throw open("no-answer", node.name() + " does not answer, and may have got the proposal." + REPEAT);
+            }
+            throw CommandFailure.refused(
+                    failure.code(),
+                    failure.getMessage() + " The signatures stay valid: submit the proposal later, or cancel it.");
+        }
+    }
+
+    private static CommandFailure never(String code, String cause, Submission submission) {
+        String other = submission.proof().orElseThrow().transactionId();
+        return CommandFailure.refused(
+                        code, cause + " It was not carried out, and never will be. See the transaction " + other + ".")
+                .with("transactionId", other);
+    }
+
+    private static CommandFailure open(String code, String message) {
+        return new CommandFailure(ExitStatus.OPEN, code, message);
+    }
+}

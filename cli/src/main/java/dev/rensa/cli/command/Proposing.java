@@ -1,0 +1,80 @@
+package dev.rensa.cli.command;
+
+import dev.rensa.cli.session.NodeSession;
+import dev.rensa.cli.terminal.CommandFailure;
+import dev.rensa.cli.terminal.Terminal;
+import dev.rensa.client.amount.Coins;
+import dev.rensa.client.joint.JointAccount;
+import dev.rensa.client.joint.Proposal;
+import dev.rensa.client.joint.ProposalOrder;
+import dev.rensa.client.request.Operation;
+import java.math.BigDecimal;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** The options of each command that writes a proposal. */
+public final class Proposing {
+
+    @Mixin
+    AccountFile account = new AccountFile();
+
+    @Option(names = "--out", required = true, paramLabel = "FILE", description = "the new file of the proposal")
+    Path out = Path.of("");
+
+    @Option(names = "--memo", paramLabel = "TEXT", description = PayCommands.MEMO)
+    String memo = "";
+
+    @Option(names = "--nonce", paramLabel = "N", description = "for a second open proposal (default: the next one)")
+    @Nullable
+    Integer nonce;
+
+    @Option(names = "--fee", paramLabel = "COINS", description = "the fee (default: the least)")
+    @Nullable
+    BigDecimal fee;
+
+    @Mixin
+    NodeSession session;
+
+    public Proposing(NodeSession session) {
+        this.session = session;
+    }
+
+    void pay(Coins coins, String recipient) {
+        write(order -> order.pay(coins, recipient, memo));
+    }
+
+    void perform(Operation operation) {
+        write(order -> order.perform(operation.memo(memo)));
+    }
+
+    void cancel(Path file) {
+        if (nonce != null || !memo.isEmpty()) {
+            throw CommandFailure.usage("A cancellation has the nonce of its proposal, and no memo.");
+        }
+        Proposal other = account.read(List.of(file), session.terminal());
+        write(other.account(), order -> order.cancel(other));
+        session.terminal().say("Until it is final, enough signatures can still carry out " + file + ".");
+    }
+
+    private void write(Function<ProposalOrder, Proposal> content) {
+        Proposal proposal = write(account.read(session.terminal()), content);
+        session.terminal().say("While it is open, a further proposal needs --nonce " + (proposal.nonce() + 1) + ".");
+    }
+
+    private Proposal write(JointAccount payer, Function<ProposalOrder, Proposal> content) {
+        Terminal terminal = session.terminal();
+        Proposal proposal = session.reach().getFirst().withJointLedger(ledger -> {
+            ProposalOrder order = ledger.propose(payer);
+            order = nonce == null ? order : order.nonce(nonce);
+            return content.apply(fee == null ? order : order.fee(Coins.of(fee)));
+        });
+        AccountFile.create(out, proposal.toJson());
+        AccountFile.show(proposal, terminal);
+        terminal.say("Send " + out + " to the signers. Nothing was signed yet.");
+        return proposal;
+    }
+}

@@ -1,0 +1,239 @@
+package dev.rensa.client.joint;
+
+import com.google.errorprone.annotations.CheckReturnValue;
+import dev.rensa.client.error.JointException;
+import dev.rensa.client.json.JsonObject;
+import dev.rensa.client.receipt.ProvenNetwork;
+import dev.rensa.client.receipt.SignerCurve;
+import java.util.HashMap;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * An unsigned transaction of a joint account, with the signatures so far. Its JSON is the file that signers pass on.
+ * An instance is immutable, belongs to its account, and has only valid signatures.
+ *
+ * <pre>{@code
+ * Proposal proposal = Proposal.parse(treasury, Files.readString(file));
+ * proposal.describe().forEach(System.out::println);
+ * Files.writeString(copy, proposal.withSignature(hsm.sign(proposal.digest())).toJson());
+ * }</pre>
+ */
+@CheckReturnValue
+public final class Proposal {
+
+    /** Any other field could pass for a description. */
+    private static final Set<String> FIELDS =
+            Set.of("jointProposal", "networkHash", "transaction", "checksum", "definitions", "signatures");
+
+    private static final int CHECKSUM_DIGITS = 8;
+
+    private final JointAccount account;
+    private final String unsigned;
+    private final List<String> definitions;
+    private final JsonObject content;
+    private final List<String> terms;
+
+    /** By the signers' keys. */
+    private final Map<String, String> signatures;
+
+    Proposal(JointAccount account, String unsigned, List<String> definitions, Map<String, String> signatures) {
+        this.account = account;
+        this.unsigned = unsigned;
+        this.definitions = List.copyOf(definitions);
+        this.signatures = Map.copyOf(signatures);
+        this.content = account.network().decodeUnsigned(unsigned, definitions);
+        if (!content.text("sender").equals(account.address())) {
+            throw new JointException(
+                    "wrong-account",
+                    "This proposal spends from " + content.text("sender") + ", not from your joint account "
+                            + account.address() + ".");
+        }
+        // Nobody may sign what cannot be shown, so an unknown operation fails here.
+        this.terms = ProposalText.terms(account, content);
+    }
+
+    /**
+     * Reads the file of a proposal.
+     *
+     * @param account your own copy, never one that came with the proposal
+     * @throws JointException if the file is cut or changed, or belongs to another network or account
+     */
+    public static Proposal parse(JointAccount account, String json) {
+        try {
+            JsonObject file = JsonObject.parse(json);
+            if (!file.names().equals(FIELDS) || file.number("jointProposal") != 1) {
+                throw new IllegalArgumentException("it has other fields than a proposal");
+            }
+            String unsigned = file.text("transaction");
+            if (!checksum(file.text("networkHash"), unsigned).equals(file.text("checksum"))) {
+                throw new IllegalArgumentException("it was changed");
+            }
+            if (!file.text("networkHash").equals(account.networkHash())) {
+                throw new JointException(
+                        "wrong-network",
+                        "This proposal is for the network " + file.text("networkHash") + ", but your account is in "
+                                + account.networkHash() + ".");
+            }
+            Proposal bare = new Proposal(account, unsigned, file.texts("definitions"), Map.of());
+            return bare.with(bare.verified(file.object("signatures")));
+        } catch (IllegalArgumentException e) {
+            throw new JointException(
+                    "invalid-proposal", "This is no usable proposal: " + e.getMessage() + ". Ask for the file again.");
+        }
+    }
+
+    private Map<String, String> verified(JsonObject byKey) {
+        Set<String> keys =
+                Set.copyOf(account.policy().signers().stream().map(Signer::key).toList());
+        Map<String, String> valid = new HashMap<>();
+        for (String key : byKey.names()) {
+            if (!keys.contains(key) || !SignerCurve.verify(key, digestDigits(), byKey.text(key))) {
+                throw new IllegalArgumentException("a signature in it is wrong");
+            }
+            valid.put(key, byKey.text(key));
+        }
+        return valid;
+    }
+
+    /** It finds accidents in a file without signatures. Against intent, signers read {@link #describe}. */
+    private static String checksum(String networkHash, String unsigned) {
+        return ProvenNetwork.tagged("rensa/proposal-file", networkHash + unsigned)
+                .substring(0, CHECKSUM_DIGITS);
+    }
+
+    /** The file that signers pass on. It has no secret, but whoever has enough signatures can submit it. */
+    public String toJson() {
+        JsonObject byKey = JsonObject.EMPTY;
+        for (Signer signer : signed()) {
+            byKey = byKey.with(signer.key(), signatures.get(signer.key()));
+        }
+        return JsonObject.EMPTY
+                .with("jointProposal", 1)
+                .with("networkHash", account.networkHash())
+                .with("transaction", unsigned)
+                .with("checksum", checksum(account.networkHash(), unsigned))
+                .with("definitions", definitions)
+                .with("signatures", byKey)
+                .toJson();
+    }
+
+    /** Lines for people that say everything that a signature agrees to. They are safe for a terminal. */
+    public List<String> describe() {
+        return ProposalText.of(this, terms);
+    }
+
+    /** The same for programs, with the fields of a {@link dev.rensa.client.receipt.ProvenPayment}. */
+    public JsonObject content() {
+        return content;
+    }
+
+    /** The account that would pay. */
+    public JointAccount account() {
+        return account;
+    }
+
+    /** Its place among the account's transactions. Of all proposals with one nonce, at most one is carried out. */
+    public long nonce() {
+        return content.number("nonce");
+    }
+
+    /** The 32 bytes to sign with ECDSA. They are a hash already, so the signer must not hash them again. */
+    public byte[] digest() {
+        return HexFormat.of().parseHex(digestDigits());
+    }
+
+    /** Who has signed. */
+    public List<Signer> signed() {
+        return account.policy().signers().stream()
+                .filter(signer -> signatures.containsKey(signer.key()))
+                .toList();
+    }
+
+    /** How many more signatures it needs. */
+    public int missing() {
+        return Math.max(0, account.policy().required() - signatures.size());
+    }
+
+    /**
+     * A copy with a signature of {@link #digest}, whose signer it finds by itself.
+     *
+     * @param signature DER or {@code r ‖ s}, with either s; as bytes, hex, base64, or the JSON of AWS, Google or Azure
+     * @throws JointException if no key of the policy has made it for this proposal
+     */
+    public Proposal withSignature(byte[] signature) {
+        for (String candidate : OutsideForms.signatures(signature)) {
+            for (Signer signer : account.policy().signers()) {
+                if (SignerCurve.verify(signer.key(), digestDigits(), candidate)) {
+                    return with(Map.of(signer.key(), candidate));
+                }
+            }
+        }
+        throw new JointException(
+                "not-a-signer",
+                "No signer of this account has made this signature for this proposal. Check the key, and that it signs"
+                        + " the 32 bytes of the digest without hashing them again.");
+    }
+
+    /**
+     * A copy that the words of {@code ./rensa joint key} have signed. It needs {@code org.bouncycastle:bcprov-jdk18on}.
+     *
+     * @param passphrase usually empty
+     * @throws JointException if they belong to no signer
+     */
+    public Proposal signedWithWords(String words, String passphrase) {
+        byte[] signature = WordsSignature.of(words, passphrase, digest());
+        try {
+            return withSignature(signature);
+        } catch (JointException e) {
+            throw new JointException(e.code(), "These words and this passphrase belong to no signer of this account.");
+        }
+    }
+
+    /**
+     * A copy that also has the signatures of another copy.
+     *
+     * @throws JointException if that is another proposal
+     */
+    public Proposal combine(Proposal other) {
+        if (!digestDigits().equals(other.digestDigits())) {
+            throw new JointException("other-proposal", "These are different proposals, not copies of one.");
+        }
+        return with(other.signatures);
+    }
+
+    private Proposal with(Map<String, String> more) {
+        Map<String, String> all = new HashMap<>(more);
+        all.putAll(signatures);
+        return new Proposal(account, unsigned, definitions, all);
+    }
+
+    /** The bytes for a node. They must have exactly the required signatures, so the first ones are taken. */
+    String transaction() {
+        JointPolicy policy = account.policy();
+        if (missing() > 0) {
+            throw new JointException(
+                    "too-few-signatures",
+                    "This proposal has " + signatures.size() + " of the " + policy.required()
+                            + " signatures that it needs. Nothing was sent.");
+        }
+        int bits = 0;
+        StringBuilder chosen = new StringBuilder();
+        for (Signer signer : signed().subList(0, policy.required())) {
+            bits |= 1 << policy.signers().indexOf(signer);
+            chosen.append(signatures.get(signer.key()));
+        }
+        return unsigned + policy.bytes() + HexFormat.of().toHexDigits((short) bits) + chosen;
+    }
+
+    /** Whether a signed transaction has this content, whoever has signed it. */
+    boolean isBodyOf(String transaction) {
+        return transaction.startsWith(unsigned);
+    }
+
+    String digestDigits() {
+        return ProvenNetwork.tagged("rensa/transaction", account.networkHash() + unsigned);
+    }
+}

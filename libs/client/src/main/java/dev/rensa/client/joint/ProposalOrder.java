@@ -1,0 +1,147 @@
+package dev.rensa.client.joint;
+
+import com.google.errorprone.annotations.CheckReturnValue;
+import dev.rensa.client.amount.Coins;
+import dev.rensa.client.error.JointException;
+import dev.rensa.client.http.HttpCall;
+import dev.rensa.client.json.JsonObject;
+import dev.rensa.client.request.Operation;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Makes a proposal with the account's next nonce and the least fee. It sends nothing, and reserves nothing. A proposal
+ * has no deadline, because signing can take days. Immutable.
+ */
+@CheckReturnValue
+public final class ProposalOrder {
+
+    private static final int COINS_VERSION = 3;
+    private static final int ASSETS_VERSION = 4;
+    private static final long NO_DEADLINE = 0;
+    private static final int NETWORK_ID_DIGITS = 8;
+
+    private final Function<HttpCall, JsonObject> node;
+    private final JointAccount account;
+    private final @Nullable Long nonce;
+    private final @Nullable Coins fee;
+
+    ProposalOrder(
+            Function<HttpCall, JsonObject> node, JointAccount account, @Nullable Long nonce, @Nullable Coins fee) {
+        this.node = node;
+        this.account = account;
+        this.nonce = nonce;
+        this.fee = fee;
+    }
+
+    /** Chooses the nonce. While a proposal is open, the next one needs that proposal's nonce plus one. */
+    public ProposalOrder nonce(long chosen) {
+        return new ProposalOrder(node, account, chosen, fee);
+    }
+
+    /** Chooses the fee. */
+    public ProposalOrder fee(Coins chosen) {
+        return new ProposalOrder(node, account, nonce, chosen);
+    }
+
+    /** Proposes to pay coins to an address. Everybody in the network can read the memo. */
+    public Proposal pay(Coins amount, String recipient, String memo) {
+        if (amount.mon() <= 0) {
+            throw new IllegalArgumentException("the amount must be above 0");
+        }
+        JsonObject state = state();
+        Coins paid = feeOf(minimumFee());
+        BodyWriter body = begin(COINS_VERSION, state)
+                .address(recipient)
+                .u64(amount.mon())
+                .u64(paid.mon())
+                .u64(NO_DEADLINE)
+                .memo(memo);
+        requireCoins(state, amount.plus(paid));
+        return new Proposal(account, body.toString(), List.of(), Map.of());
+    }
+
+    /**
+     * Proposes operations on assets, which succeed together or not at all. An issue must name its last day, because a
+     * default validity is a setting of a wallet service. Refunds and certified totals are not available.
+     */
+    public Proposal perform(Operation... operations) {
+        if (operations.length == 0) {
+            throw new IllegalArgumentException("a proposal needs an operation");
+        }
+        JsonObject state = state();
+        OperationWriter written = new OperationWriter(node, account, isNext(state));
+        List.of(operations).forEach(operation -> written.add(operation.json()));
+        return ofOperations(state, written, feeOf(minimumFee().plus(written.definitionFees())));
+    }
+
+    /** Proposes a transaction that only uses the nonce of another proposal. It needs as many signers as a payment. */
+    public Proposal cancel(Proposal other) {
+        if (!other.account().address().equals(account.address())) {
+            throw new JointException("wrong-account", "That proposal belongs to another account.");
+        }
+        ProposalOrder order = nonce(other.nonce());
+        JsonObject state = order.state();
+        // A node replaces a waiting transaction only for a tenth more.
+        long offered = other.content().number("fee");
+        long replacing = Math.max(minimumFee().mon(), offered + offered / 10 + 1);
+        boolean mayWait = state.number("pendingTransactions") > 0 && replacing <= state.number("balance");
+        return order.ofOperations(
+                state,
+                new OperationWriter(node, account, false),
+                fee == null && mayWait ? Coins.ofMon(replacing) : feeOf(minimumFee()));
+    }
+
+    private Proposal ofOperations(JsonObject state, OperationWriter operations, Coins paid) {
+        BodyWriter body =
+                begin(ASSETS_VERSION, state).u64(paid.mon()).u64(NO_DEADLINE).sized(operations.bytes());
+        requireCoins(state, paid);
+        return new Proposal(account, body.toString(), operations.definitions(), Map.of());
+    }
+
+    private JsonObject state() {
+        JsonObject state = node.apply(HttpCall.get("accounts", account.address()));
+        if (nonce != null && nonce < state.number("nextNonce")) {
+            throw new JointException(
+                    "nonce-used",
+                    "The nonce " + nonce + " is used already, and the next one is " + state.number("nextNonce")
+                            + ". Submitting a proposal with a used nonce tells what became of it.");
+        }
+        return state;
+    }
+
+    private BodyWriter begin(int version, JsonObject state) {
+        return new BodyWriter(account)
+                .u8(version)
+                .bytes(account.networkHash().substring(0, NETWORK_ID_DIGITS))
+                .address(account.address())
+                .u64(nonce == null ? state.number("pendingNextNonce") : nonce);
+    }
+
+    private Coins minimumFee() {
+        return Coins.ofMon(account.genesis().number("minimumFee"));
+    }
+
+    private Coins feeOf(Coins least) {
+        if (fee != null && fee.compareTo(least) < 0) {
+            throw new JointException("fee-below-minimum", "The fee must be at least " + least + " coins.");
+        }
+        return fee == null ? least : fee;
+    }
+
+    /** Otherwise earlier proposals come first, and today's ledger says little about this one. */
+    private boolean isNext(JsonObject state) {
+        return nonce == null || nonce == state.number("nextNonce");
+    }
+
+    private void requireCoins(JsonObject state, Coins needed) {
+        if (isNext(state) && needed.mon() > state.number("balance")) {
+            throw new JointException(
+                    "insufficient-funds",
+                    "This needs " + needed + " coins with its fee, but " + account.address() + " has "
+                            + Coins.ofMon(state.number("balance")) + ".");
+        }
+    }
+}

@@ -1,0 +1,11 @@
+/**
+ * Accounts that need m of n signers. These classes talk to a node, because no wallet service signs for such an account.
+ *
+ * <p>A signer trusts only its own {@link dev.rensa.client.joint.JointAccount}, which holds the genesis and the policy. A
+ * {@link dev.rensa.client.joint.Proposal} comes from other people, so it is always read against that account, and has no
+ * description of its own. A node is not trusted either: a receipt proves each final outcome.
+ */
+@NullMarked
+package dev.rensa.client.joint;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,108 @@
+package dev.rensa.network.library;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
+
+import dev.rensa.client.RensaWallet;
+import dev.rensa.client.amount.Coins;
+import dev.rensa.client.amount.Quantity;
+import dev.rensa.client.error.JointException;
+import dev.rensa.client.joint.JointAccount;
+import dev.rensa.client.joint.JointLedger;
+import dev.rensa.client.joint.JointPolicy;
+import dev.rensa.client.joint.Proposal;
+import dev.rensa.client.joint.ProposalOrder;
+import dev.rensa.client.joint.Signer;
+import dev.rensa.client.joint.Submission.Outcome;
+import dev.rensa.client.request.NewAsset;
+import dev.rensa.client.request.Operation;
+import dev.rensa.fixture.Patience;
+import dev.rensa.junit.RensaNetwork;
+import dev.rensa.junit.RensaTest;
+import dev.rensa.protocol.crypto.PrivateKey;
+import dev.rensa.protocol.crypto.Sha256;
+import dev.rensa.protocol.joint.Ecdsa;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/** The library's ceremony against a real node. */
+@ExtendWith(LibraryIT.ThisCheckout.class)
+@RensaTest
+class JointLedgerIT {
+
+    private static final List<PrivateKey> KEYS = IntStream.range(0, 3)
+            .mapToObj(i -> PrivateKey.of(Sha256.hash(new byte[] {(byte) i})))
+            .toList();
+
+    private final RensaNetwork network = RensaNetwork.shared();
+
+    @Test
+    void shouldPayOnceWithAnyTwoSignersAndRecoverAnAssetAsItsGuardian(RensaWallet cafe) {
+        try (JointLedger ledger = JointLedger.at(network.nodeUrl().toString())) {
+            JointAccount treasury = ledger.create(new JointPolicy(
+                    2,
+                    IntStream.range(0, 3)
+                            .mapToObj(i ->
+                                    new Signer("s" + i, Ecdsa.keyOf(KEYS.get(i)).toHex()))
+                            .toList()));
+            cafe.pay(Coins.of(3), treasury.address()).sendAndWait();
+            payOnce(ledger, ledger.propose(treasury));
+            recover(ledger, treasury, cafe);
+        }
+    }
+
+    private void payOnce(JointLedger ledger, ProposalOrder order) {
+        RensaWallet payee = network.newWallet("payee");
+        Proposal first = order.pay(Coins.of(1), payee.address(), "first");
+        Proposal rival = order.pay(Coins.of(1), payee.address(), "rival");
+        Proposal second = order.nonce(1).pay(Coins.of("0.5"), payee.address(), "second");
+        Proposal third = order.nonce(2).pay(Coins.of("0.25"), payee.address(), "third");
+
+        assertThat(submit(ledger, second, 0, 1)).isEqualTo(Outcome.QUEUED);
+        assertThat(submit(ledger, second, 1, 2)).isEqualTo(Outcome.QUEUED);
+        assertThat(submit(ledger, third, 0, 1)).isEqualTo(Outcome.QUEUED);
+        assertThat(submit(ledger, order.cancel(third), 0, 2)).isEqualTo(Outcome.QUEUED);
+        assertThat(submit(ledger, first, 0, 2)).isEqualTo(Outcome.FINAL);
+
+        assertThat(submit(ledger, first, 0, 2)).isEqualTo(Outcome.REPEATED);
+        assertThat(submit(ledger, first, 1, 2)).isEqualTo(Outcome.REPEATED);
+        assertThat(submit(ledger, rival, 0, 1)).isEqualTo(Outcome.NONCE_TAKEN);
+        assertThat(submit(ledger, second, 0, 2)).isEqualTo(Outcome.REPEATED);
+        assertThat(submit(ledger, third, 0, 1)).isEqualTo(Outcome.CANCELLED);
+        Patience.until("the payee has both payments once", () -> payee.coins().equals(Coins.of("1.5")));
+    }
+
+    private void recover(JointLedger ledger, JointAccount treasury, RensaWallet cafe) {
+        String points = network.newSymbol("POINT");
+        RensaWallet heir = network.newWallet("heir");
+        cafe.perform(
+                        Operation.define(NewAsset.of(points, "Points").controllable()),
+                        Operation.appoint(points, treasury.address()),
+                        Operation.issue(Quantity.of(500, points), cafe.address()))
+                .sendAndWait();
+        Operation reclaim = Operation.reclaimAll(points, cafe.address(), heir.address());
+        ProposalOrder order = ledger.propose(treasury);
+        assertThat(catchThrowableOfType(JointException.class, () -> order.perform(reclaim))
+                        .code())
+                .isEqualTo("not-issuer");
+
+        Proposal recovery = order.perform(Operation.handOver(points, treasury.address()), reclaim);
+
+        assertThat(catchThrowableOfType(JointException.class, () -> submit(ledger, recovery, 1))
+                        .code())
+                .isEqualTo("too-few-signatures");
+        assertThat(submit(ledger, recovery, 1, 2)).isEqualTo(Outcome.FINAL);
+        Patience.until("the heir has the points", () -> heir.balance(points).equals(Quantity.of(500, points)));
+    }
+
+    private static Outcome submit(JointLedger ledger, Proposal proposal, int... signers) {
+        Proposal signed = proposal;
+        for (int index : signers) {
+            signed = signed.withSignature(
+                    Ecdsa.sign(KEYS.get(index), signed.digest()).toBytes());
+        }
+        return ledger.submit(signed, Patience.BOUND).outcome();
+    }
+}
