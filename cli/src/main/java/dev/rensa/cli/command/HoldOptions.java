@@ -44,13 +44,8 @@ final class HoldOptions {
     @Nullable
     String lastDay;
 
-    /** The asset that is reserved; empty for coins. */
-    Optional<Quantity> asset(Symbols symbols) {
-        return symbol == null ? Optional.empty() : symbols.apply(amount, symbol);
-    }
-
     NewHold hold(String payee, Symbols symbols) {
-        Optional<Quantity> asset = asset(symbols);
+        Optional<Quantity> asset = symbol == null ? Optional.empty() : symbols.apply(amount, symbol);
         NewHold hold = asset.map(it -> NewHold.of(it, payee)).orElseGet(() -> NewHold.of(Coins.of(amount), payee));
         if (lastDay != null) {
             if (asset.isEmpty()) {

@@ -1,5 +1,6 @@
 package dev.rensa.cli.command;
 
+import java.util.Optional;
 import dev.rensa.cli.session.ArgumentTypes;
 import dev.rensa.client.amount.Coins;
 import dev.rensa.client.amount.Quantity;
@@ -18,6 +19,7 @@ final class ProposeCommands {
 
     private static final String ASSET = "its symbol";
     private static final String FILES = " --account treasury.json --out FILE";
+    private static final HoldOptions.Symbols SYMBOLS = (amount, symbol) -> Optional.of(quantity(amount, symbol));
 
     private ProposeCommands() {}
 
@@ -53,6 +55,69 @@ final class ProposeCommands {
             @Option(names = "--at", required = true, paramLabel = "ADDRESS", description = "the shop") String shop,
             @Mixin Proposing proposing) {
         proposing.perform(Operation.redeem(quantity(amount, symbol), shop));
+    }
+
+    @Command(
+            name = "hold",
+            description = "Reserve coins or an asset for one payee. The time counts from the proposal on.",
+            footer = "joint propose hold 100 --to ADDRESS --for 14days" + FILES)
+    static void hold(
+            @Mixin HoldOptions terms,
+            @Option(names = "--to", required = true, paramLabel = "ADDRESS", description = "the payee") String to,
+            @Mixin Proposing proposing) {
+        proposing.hold(terms.hold(to, SYMBOLS));
+    }
+
+    @Command(
+            name = "offer",
+            description = "Offer an exchange. The time counts from the proposal on.",
+            footer = "joint propose offer 500 POINT --to ADDRESS --price 2 --for 14days" + FILES)
+    static void offer(
+            @Mixin HoldOptions terms,
+            @Option(names = "--to", required = true, paramLabel = "ADDRESS", description = "the payee") String to,
+            @Mixin HoldOptions.Price price,
+            @Mixin Proposing proposing) {
+        proposing.hold(price.addTo(terms.hold(to, SYMBOLS), SYMBOLS));
+    }
+
+    @Command(
+            name = "take",
+            description = "Take an amount from a hold without a price. The rest returns.",
+            footer = "joint propose take ID 2.4" + FILES)
+    static void take(
+            @Parameters(index = "0", paramLabel = "ID", description = HoldCommands.ID) String id,
+            @Parameters(index = "1", paramLabel = "AMOUNT", description = "such as 500") BigDecimal amount,
+            @Parameters(
+                            index = "2",
+                            arity = "0..1",
+                            paramLabel = "ASSET",
+                            description = "its symbol (default: the coin)")
+                    @Nullable
+                    String symbol,
+            @Mixin Proposing proposing) {
+        String hold = HoldCommands.checked(id);
+        proposing.endHold(order ->
+                symbol == null ? order.take(hold, Coins.of(amount)) : order.take(hold, quantity(amount, symbol)));
+    }
+
+    @Command(
+            name = "accept",
+            description = "Take all of a hold, and pay its price if it is an offer.",
+            footer = "joint propose accept ID" + FILES)
+    static void accept(
+            @Parameters(paramLabel = "ID", description = HoldCommands.ID) String id, @Mixin Proposing proposing) {
+        String hold = HoldCommands.checked(id);
+        proposing.endHold(order -> order.accept(hold));
+    }
+
+    @Command(
+            name = "release",
+            description = "Return a hold to its payer: as its payee, or after its deadline.",
+            footer = "joint propose release ID" + FILES)
+    static void release(
+            @Parameters(paramLabel = "ID", description = HoldCommands.ID) String id, @Mixin Proposing proposing) {
+        String hold = HoldCommands.checked(id);
+        proposing.endHold(order -> order.release(hold));
     }
 
     @Command(

@@ -1,5 +1,6 @@
 package dev.rensa.cli.command;
 
+import dev.rensa.client.request.NewHold;
 import dev.rensa.cli.session.NodeSession;
 import dev.rensa.cli.terminal.CommandFailure;
 import dev.rensa.cli.terminal.Terminal;
@@ -49,6 +50,18 @@ public final class Proposing {
 
     void perform(Operation operation) {
         write(order -> order.perform(operation.memo(memo)));
+    }
+
+    void hold(NewHold hold) {
+        write(order -> order.hold(hold, memo));
+    }
+
+    /** Takes or releases a hold. */
+    void endHold(Function<ProposalOrder, Proposal> content) {
+        if (!memo.isEmpty()) {
+            throw CommandFailure.usage("Every operation on a hold has the memo of that hold, so it takes no --memo.");
+        }
+        write(content);
     }
 
     void cancel(Path file) {

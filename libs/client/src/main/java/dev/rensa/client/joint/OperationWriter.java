@@ -35,7 +35,10 @@ final class OperationWriter {
             "certify",
             "refund",
             "revoke",
-            "appoint");
+            "appoint",
+"hold",
+"take",
+"release");
 
     private static final int MAX_OPERATIONS = 100;
     private static final int PAGE_LOTS = 1_000;
@@ -124,7 +127,7 @@ final class OperationWriter {
         return Coins.of(defined);
     }
 
-    private BodyWriter next(String kind) {
+    BodyWriter next(String kind) {
         if (operations.size() == MAX_OPERATIONS) {
             throw new IllegalArgumentException("a proposal has at most " + MAX_OPERATIONS
                     + " operations, and each lot needs one: propose a smaller amount");
@@ -151,7 +154,7 @@ final class OperationWriter {
         return asset;
     }
 
-    private JsonObject asset(String name) {
+    JsonObject asset(String name) {
         JsonObject asset = assets.values().stream()
                 .filter(known -> known.text("id").equals(name) || symbol(known).equals(name))
                 .findFirst()
@@ -197,7 +200,8 @@ final class OperationWriter {
         return taken;
     }
 
-    private Map<String, Long> read(String holder, JsonObject asset) {
+    /** A holder's units by last day, in the order of those days. */
+    Map<String, Long> read(String holder, JsonObject asset) {
         Map<String, Long> valid = new LinkedHashMap<>();
         String after = null;
         do {
@@ -213,7 +217,7 @@ final class OperationWriter {
         return valid;
     }
 
-    private static long units(JsonObject request, JsonObject asset) {
+    static long units(JsonObject request, JsonObject asset) {
         try {
             return new BigDecimal(request.text("quantity"))
                     .scaleByPowerOfTen(decimals(asset))

@@ -1,5 +1,7 @@
 package dev.rensa.client.joint;
 
+import dev.rensa.client.amount.Quantity;
+import dev.rensa.client.request.NewHold;
 import com.google.errorprone.annotations.CheckReturnValue;
 import dev.rensa.client.amount.Coins;
 import dev.rensa.client.error.JointException;
@@ -77,6 +79,48 @@ public final class ProposalOrder {
         return ofOperations(state, written, feeOf(minimumFee().plus(written.definitionFees())));
     }
 
+    /**
+     * Proposes a hold, or with a price an offer. Its duration counts from now, because the signers sign its deadline. No
+     * wallet service releases it afterwards, so propose {@link #release}, or let any other account do that.
+     */
+    public Proposal hold(NewHold hold, String memo) {
+        JsonObject state = state();
+        return ofHold(state, writer -> writer.place(hold.json(), memo, nonceIn(state)));
+    }
+
+    /** Proposes to take coins from a hold without a price. It must be submitted before the hold's deadline. */
+    public Proposal take(String holdId, Coins coins) {
+        return ofHold(state(), writer -> writer.take(holdId, JsonObject.EMPTY.with("amount", coins.mon())));
+    }
+
+    /** The same for an asset. */
+    public Proposal take(String holdId, Quantity quantity) {
+        JsonObject part = JsonObject.EMPTY
+                .with("asset", quantity.asset())
+                .with("quantity", quantity.value().toPlainString());
+        return ofHold(state(), writer -> writer.take(holdId, part));
+    }
+
+    /** Proposes to take all of a hold, and to pay its price if it has one. */
+    public Proposal accept(String holdId) {
+        return ofHold(state(), writer -> writer.accept(holdId));
+    }
+
+    /** Proposes to return a hold to its payer. The payee may at any time, and any account after the deadline. */
+    public Proposal release(String holdId) {
+        return ofHold(state(), writer -> writer.release(holdId));
+    }
+
+    /** The step writes the operation, and returns the coins that it spends. */
+    private Proposal ofHold(JsonObject state, Function<HoldWriter, Coins> step) {
+        OperationWriter written = new OperationWriter(node, account, isNext(state));
+        Coins spent = step.apply(new HoldWriter(node, account, written));
+        Coins paid = feeOf(minimumFee());
+        // The payer of an offer chooses its price, which may have no sum with the fee.
+        requireCoins(state, Coins.ofMon(Math.min(spent.mon(), Long.MAX_VALUE - paid.mon())).plus(paid));
+        return ofOperations(state, written, paid);
+    }
+
     /** Proposes a transaction that only uses the nonce of another proposal. It needs as many signers as a payment. */
     public Proposal cancel(Proposal other) {
         if (!other.account().address().equals(account.address())) {
@@ -117,7 +161,11 @@ public final class ProposalOrder {
                 .u8(version)
                 .bytes(account.networkHash().substring(0, NETWORK_ID_DIGITS))
                 .address(account.address())
-                .u64(nonce == null ? state.number("pendingNextNonce") : nonce);
+                .u64(nonceIn(state));
+    }
+
+    private long nonceIn(JsonObject state) {
+        return nonce == null ? state.number("pendingNextNonce") : nonce;
     }
 
     private Coins minimumFee() {

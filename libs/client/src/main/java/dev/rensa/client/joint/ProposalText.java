@@ -1,5 +1,6 @@
 package dev.rensa.client.joint;
 
+import java.util.Optional;
 import dev.rensa.client.amount.Coins;
 import dev.rensa.client.json.JsonObject;
 import java.math.BigDecimal;
@@ -107,6 +108,10 @@ final class ProposalText {
     }
 
     private void operation(JsonObject operation) {
+        if (operation.has("hold")) {
+            hold(operation.text("kind"), operation.object("hold"), operation);
+            return;
+        }
         String symbol = operation.text("symbol");
         switch (operation.text("kind")) {
             case "define" -> definition(operation.object("definition"));
@@ -126,6 +131,54 @@ final class ProposalText {
         }
         row("  asset id", operation.text("asset"));
         quoted("  memo", operation.text("memo"));
+    }
+
+    private void hold(String kind, JsonObject terms, JsonObject operation) {
+        Optional<JsonObject> price = terms.findObject("price");
+        switch (kind) {
+            case "hold" -> {
+                leg(price.isPresent() ? "OFFER" : "RESERVE", terms.object("held"));
+                party("  to", terms.text("payee"));
+                price.ifPresent(it -> leg("  for", it));
+                row("  binding", "the payee can take it until the deadline; you cannot take it back");
+            }
+            case "take" -> {
+                price.ifPresent(it -> {
+                    leg("PAY", it);
+                    party("  to", terms.text("payer"));
+                });
+                leg("TAKE", operation.object("taken"));
+                party("  from", terms.text("payer"));
+                if (operation.object("taken").number("amount")
+                        < terms.object("held").number("amount")) {
+                    row("  of", amount(terms.object("held")) + "; the rest returns to the payer for good");
+                }
+            }
+            case "release" -> {
+                leg("RELEASE", terms.object("held"));
+                party("  back to", terms.text("payer"));
+                party("  held for", terms.text("payee"));
+                price.ifPresent(it -> leg("  it asked", it));
+            }
+            default -> throw new IllegalArgumentException("this program cannot show its operation " + kind);
+        }
+        row("  deadline", terms.instant("deadlineMillis").toString());
+        row("  hold id", terms.text("id"));
+        quoted("  memo", terms.text("memo"));
+    }
+
+    private void leg(String label, JsonObject leg) {
+        row(label, amount(leg));
+        if (leg.has("asset")) {
+            row("  last day", leg.findText("lastDay").orElse("none; it never expires"));
+            row("  asset id", leg.text("asset"));
+        }
+    }
+
+    private String amount(JsonObject leg) {
+        return leg.has("asset")
+                ? number(new BigDecimal(leg.text("quantity"))) + " " + leg.text("symbol")
+                : coins(leg.number("amount"));
     }
 
     private void movement(String verb, JsonObject operation, String preposition) {

@@ -1,5 +1,11 @@
 package dev.rensa.network.library;
 
+import dev.rensa.client.request.NewHold;
+import dev.rensa.client.request.Where;
+import java.time.Duration;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.function.Supplier;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
@@ -51,6 +57,64 @@ class JointLedgerIT {
             payOnce(ledger, ledger.propose(treasury));
             recover(ledger, treasury, cafe);
         }
+    }
+
+    @Test
+    void shouldPlaceTakeAndReleaseHolds(RensaWallet cafe) {
+        try (JointLedger ledger = JointLedger.at(network.nodeUrl().toString())) {
+            JointAccount treasury = ledger.create(
+                    new JointPolicy(1, List.of(new Signer("s0", Ecdsa.keyOf(KEYS.get(0)).toHex()))));
+            ProposalOrder order = ledger.propose(treasury);
+            String symbol = network.newSymbol("MILE");
+            LocalDate lastDay = LocalDate.ofInstant(network.now(), ZoneOffset.UTC).plusYears(1);
+            cafe.perform(
+                            Operation.define(NewAsset.of(symbol, "Miles")),
+                            Operation.issue(Quantity.of(500, symbol), cafe.address(), lastDay))
+                    .sendAndWait();
+
+            String deposit = place(cafe, NewHold.of(Coins.of(5), treasury.address()));
+            assertThat(codeOf(() -> order.take(deposit, Coins.of(6)))).isEqualTo("more-than-held");
+            assertThat(carryOut(ledger, order.take(deposit, Coins.of(4))))
+                    .containsSubsequence("TAKE        4 RNS", "  from      " + cafe.address(), "  hold id   " + deposit);
+
+            Quantity miles = Quantity.of(500, symbol);
+            String offer = place(cafe, NewHold.of(miles, treasury.address()).price(Coins.of(2)));
+            assertThat(codeOf(() -> order.take(offer, miles))).isEqualTo("partial-exchange");
+            assertThat(carryOut(ledger, order.accept(offer)))
+                    .containsSubsequence("PAY         2 RNS", "TAKE        " + miles, "  last day  " + lastDay);
+
+            NewHold resale = NewHold.of(Quantity.of(200, symbol), cafe.address()).price(Coins.of(1));
+            assertThat(carryOut(ledger, order.hold(resale.lasting(Duration.ofDays(1)), "resale")))
+                    .containsSubsequence(
+                            "OFFER       200 " + symbol,
+                            "  to        " + cafe.address(),
+                            "  for       1 RNS",
+                            "  memo      \"resale\"");
+            String own = cafe.holds().incoming(Where.any()).items().getFirst().id();
+            assertThat(codeOf(() -> order.release(own))).isEqualTo("hold-not-late");
+            cafe.holds().accept(own).sendAndWait();
+
+            String unwanted = place(cafe, NewHold.of(Coins.of(7), treasury.address()));
+            assertThat(carryOut(ledger, order.release(unwanted))).contains("RELEASE     7 RNS");
+
+            assertThat(cafe.balance(symbol)).isEqualTo(Quantity.of(200, symbol));
+            // The café has paid 1 for its asset, 4 of its deposit and the price of 1, and has got the price of 2.
+            assertThat(cafe.coins()).isEqualTo(Coins.of(996));
+        }
+    }
+
+    private static String place(RensaWallet payer, NewHold hold) {
+        return payer.holds().place(hold.lasting(Duration.ofDays(1))).sendAndWait().hold().orElseThrow().id();
+    }
+
+    /** Returns what the signer has seen. */
+    private static List<String> carryOut(JointLedger ledger, Proposal proposal) {
+        assertThat(submit(ledger, proposal, 0)).isEqualTo(Outcome.FINAL);
+        return proposal.describe();
+    }
+
+    private static String codeOf(Supplier<Proposal> proposing) {
+        return catchThrowableOfType(JointException.class, proposing::get).code();
     }
 
     private void payOnce(JointLedger ledger, ProposalOrder order) {
