@@ -42,6 +42,7 @@ class ManualIT {
             "build/statements.md",
             "build/access.md",
             "build/assets.md",
+            "build/holds.md",
             "build/client.md",
             "operate/local-network.md",
             "operate/alerts.md",
