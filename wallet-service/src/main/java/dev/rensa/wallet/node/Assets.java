@@ -1,5 +1,6 @@
 package dev.rensa.wallet.node;
 
+import dev.rensa.protocol.transaction.HoldOperation;
 import dev.rensa.protocol.address.Address;
 import dev.rensa.protocol.address.InvalidAddressException;
 import dev.rensa.protocol.api.StatusView;
@@ -36,6 +37,9 @@ public final class Assets {
 
     /** Cached definitions. They never change, and each takes a few hundred bytes. */
     private static final int MAX_DEFINITIONS = 10_000;
+
+    /** As much as validators permit for a block. */
+    private static final long MAX_LEAD_MILLIS = 60_000;
 
     private final Nodes nodes;
     private final Map<AssetId, AssetDefinition> definitions = new ConcurrentHashMap<>();
@@ -163,11 +167,25 @@ public final class Assets {
      */
     public PlanningState planningState(PublicKey sender, List<AssetOperation> requested, boolean withRecipients) {
         Network network = nodes.requireNetwork();
-        PlanningState state = nodes.ask(node -> new PlanningStateReader(node, network)
+        PlanningState state = nodes.ask(node -> {
+            PlanningState read = new PlanningStateReader(node, network)
                 .readForHolder(sender, requested, withRecipients, definitions)
-                .orElseGet(() -> new PlanningStateReader(node, network).read(sender, requested, withRecipients)));
+                .orElseGet(() -> new PlanningStateReader(node, network).read(sender, requested, withRecipients));
+            if (requested.stream().anyMatch(HoldOperation.Place.class::isInstance)) {
+                requirePlausibleTime(node, read.timeMillis());
+            }
+            return read;
+        });
         state.assets().values().forEach(asset -> remember(asset.id(), asset.definition()));
         return state;
+    }
+
+    /** The duration of a hold counts from the ledger time. A stranger's node could otherwise lock money for a month. */
+    private void requirePlausibleTime(Node node, long ledgerMillis) {
+        long known = Math.max(System.currentTimeMillis(), nodes.trackedBlocks().latestMillis().orElse(0L));
+        if (!nodes.trusts(node) && ledgerMillis > known + MAX_LEAD_MILLIS) {
+            throw new NodeUnavailableException("the clock of the node at " + node.url() + " is ahead of the wallet's");
+        }
     }
 
     private String prefix() {

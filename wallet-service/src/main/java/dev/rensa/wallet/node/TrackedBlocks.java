@@ -40,6 +40,11 @@ public final class TrackedBlocks {
         return Optional.ofNullable(blocks.lastEntry()).flatMap(last -> timeOf(last.getKey()));
     }
 
+    /** The height of the block that was read last; 0 before the first. */
+    public synchronized long latestHeight() {
+        return blocks.isEmpty() ? 0 : blocks.lastEntry().getValue().height();
+    }
+
     /** Changes with every block, before the wallet reports anything about that block. */
     long addedCount() {
         return addedCount;

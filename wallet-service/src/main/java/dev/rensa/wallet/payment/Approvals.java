@@ -1,5 +1,7 @@
 package dev.rensa.wallet.payment;
 
+import dev.rensa.wallet.policy.ApprovalOperations;
+import dev.rensa.protocol.transaction.HoldOperation;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.service.http.ProblemException;
 import dev.rensa.wallet.access.Actor;
@@ -74,11 +76,11 @@ public final class Approvals {
      * Approves a request and creates its transfer. If the transfer is refused, the request stays approved.
      *
      * @param unpaid whether the approver confirms that the original wallet did not pay a restored request
-     * @param knowsAssets whether the approver expects operations on assets
+     * @param expected what the approver knows how to check
      * @param reader prepares the stored request
      */
     public Approval approve(
-            String id, String actor, boolean unpaid, boolean knowsAssets, Function<Approval, PreparedTransfer> reader) {
+            String id, String actor, boolean unpaid, Expected expected, Function<Approval, PreparedTransfer> reader) {
         Approval requested = get(id);
         if (Actor.isSame(actor, requested.requestedBy())) {
             throw new ProblemException(
@@ -87,11 +89,13 @@ public final class Approvals {
         if (requested.transferId() != null) {
             return requested;
         }
-        if (requested.operations() != null && !knowsAssets) {
+        Expected needed = Expected.of(requested);
+        if (expected.compareTo(needed) < 0) {
             throw new ProblemException(
                     WalletProblem.APPROVAL_OF_ASSETS,
-                    "this request is for assets, not for coins: check its `operations`, then approve it with "
-                            + "?kind=assets");
+                    needed == Expected.HOLDS
+                    ? "this request is for a hold or its price: check `hold` in its `operations`, then approve it with ?kind=holds"
+                    : "this request is for assets, not for coins: check its `operations`, then approve it with ?kind=assets");
         }
         requirePayable(requested, unpaid);
         audit.apply(
@@ -158,5 +162,23 @@ public final class Approvals {
     private static ProblemException decided(Approval approval) {
         return new ProblemException(
                 WalletProblem.DECIDED, "this transfer was already " + approval.state() + " by " + approval.decidedBy());
+    }
+
+    /**
+     * The kinds of requests that an approver knows; each includes the earlier ones. A program that was written before a
+     * kind existed does not see what such a request pays, so it must not be able to approve one.
+     */
+    public enum Expected {
+        COINS,
+        ASSETS,
+        HOLDS;
+
+        static Expected of(Approval approval) {
+            ApprovalOperations operations = approval.operations();
+            if (operations == null) {
+                return COINS;
+            }
+            return operations.list().requested().stream().anyMatch(HoldOperation.class::isInstance) ? HOLDS : ASSETS;
+        }
     }
 }

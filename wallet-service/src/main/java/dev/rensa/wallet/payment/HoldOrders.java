@@ -1,5 +1,8 @@
 package dev.rensa.wallet.payment;
 
+import dev.rensa.wallet.node.Node;
+import dev.rensa.service.node.NodeUnavailableException;
+import dev.rensa.wallet.received.ReceivedPayment;
 import dev.rensa.protocol.address.Address;
 import dev.rensa.protocol.api.AccountView;
 import dev.rensa.protocol.asset.AssetDefinition;
@@ -74,7 +77,9 @@ public final class HoldOrders {
             Account from, HoldOperation operation, @Nullable Amount fee, @Nullable String key, String actor) {
         Map<AssetId, AssetDefinition> definitions =
                 operation.assets().stream().collect(Collectors.toMap(Function.identity(), assets::definition));
-        AssetDraft draft = new AssetDraft(List.of(operation), definitions, Map.of(), operation.memo(), fee, null);
+        // A stranger may have written the memo.
+        String memo = ReceivedPayment.storable(operation.memo());
+        AssetDraft draft = new AssetDraft(List.of(operation), definitions, Map.of(), memo, fee, null);
         return preparer.transfer(from, draft, key, actor);
     }
 
@@ -93,9 +98,19 @@ public final class HoldOrders {
     public HoldTerms termsFor(Account from, Hash id, @Nullable String key) {
         return holds.find(id)
                 .or(() -> key == null ? Optional.empty() : stored(from, id, key).or(() -> forgotten(from, id, key)))
+                .or(() -> atCurrentNode(id))
                 .orElseThrow(() -> new ProblemException(
                         RejectionReason.UNKNOWN_HOLD,
                         "hold " + id + " is not open: it was taken, released or never placed"));
+    }
+
+    /** The wallet may have announced the hold from a block that the best node lacks. */
+    private Optional<HoldTerms> atCurrentNode(Hash id) {
+        long followed = nodes.trackedBlocks().latestHeight();
+        if (nodes.ask(Node::status).height() < followed) {
+            throw new NodeUnavailableException("the best node does not have block " + followed + " yet");
+        }
+        return holds.find(id);
     }
 
     private Optional<HoldTerms> stored(Account from, Hash id, String key) {

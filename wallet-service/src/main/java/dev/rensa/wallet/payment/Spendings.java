@@ -31,11 +31,11 @@ final class Spendings {
         };
     }
 
-    /** An order with a higher fee. Only the fee of assets counts, because it does not change their amounts. */
+    /** An order with a higher fee. Only the coins of operations count, because a fee does not change their assets. */
     static Spending ofRaise(Order order, Amount fee) {
         return switch (order) {
             case Order.Coins coins -> of(coins.withFee(fee));
-            case Order.Assets _ -> Spending.ofFee(fee);
+            case Order.Assets assets -> new Spending(List.of(), assets.withFee(fee).cost().mon(), List.of());
         };
     }
 }

@@ -129,6 +129,8 @@ class HoldsApiTest {
         refused(request("'asset':'" + points + "','amount':1,'seconds':60"), 422, "asset-not-allowed");
         refused(post(hotel, "/" + dear + "/take", "k", ""), 422, "transfer-limit");
         refused(post(hotel, "/" + forPoints + "/take", "k", ""), 422, "asset-not-allowed");
+        String small = request("'amount':99,'seconds':3600").extract().path("id");
+        refused(given().contentType(ContentType.JSON).body(Map.of("fee", 2)).post("/wallets/" + cafe + "/transfers/" + small + "/fee").then(), 422, "transfer-limit");
         finish(post(hotel, "/" + free + "/take", "k", ""));
         finish(post(hotel, "/" + forPoints + "/release", "decline", ""));
 

@@ -159,6 +159,19 @@ class HoldStoryTest {
     }
 
     @Test
+    void shouldGiveUpALostReleaseTogetherWithItsLostHold() {
+        long height = chain.height();
+        HoldTerms hold = bench.placed(offer(60, 70, "offer"));
+        passDeadline(hold);
+        Transfer release = bench.end(bench.order(seller, new HoldOperation.Release(hold), "release"));
+
+        chain.restore(height, Duration.ofMinutes(1));
+
+        bench.wallet.runUntil(() -> bench.wallet.current(release).state().isUnpaid());
+        assertOwned(100, 0, 0, 100);
+    }
+
+    @Test
     void shouldReportALateHoldUntilItCanBeReleased() {
         HoldTerms hold = bench.placed(offer(60, 70, "offer"));
         bench.wallet.vault().lock();

@@ -1,5 +1,7 @@
 package dev.rensa.network.fault;
 
+import java.util.function.Predicate;
+import dev.rensa.network.cluster.Await;
 import java.time.Duration;
 import java.io.IOException;
 import com.fasterxml.jackson.databind.JsonNode;

@@ -1,5 +1,6 @@
 package dev.rensa.wallet.api.payment;
 
+import java.util.Locale;
 import static dev.rensa.wallet.transfer.recovery.RecoveryNeed.COMPLETE_HISTORY;
 import static dev.rensa.wallet.transfer.recovery.RecoveryNeed.NEXT_NONCE;
 import static dev.rensa.wallet.transfer.recovery.RecoveryNeed.REFUSAL;
@@ -145,12 +146,13 @@ public class ApprovalResource {
                                     + "restored from a backup")
                     boolean unpaid,
             @QueryParam("kind")
-                    @Pattern(regexp = ApprovalPresenter.ASSETS)
-                    @Schema(description = "Confirms that the caller has seen the `operations`; needed only for assets")
+                    @Pattern(regexp = "assets|holds")
+                    @Schema(description = "Confirms that the caller has seen the `operations`. Assets need `assets`, and a hold or a price needs `holds`")
                     @Nullable
                     String kind) {
 
-        return presenter.view(approvals.approve(approvalId, caller.actor(), unpaid, kind != null, this::prepare));
+        Approvals.Expected expected = kind == null ? Approvals.Expected.COINS : Approvals.Expected.valueOf(kind.toUpperCase(Locale.ROOT));
+        return presenter.view(approvals.approve(approvalId, caller.actor(), unpaid, expected, this::prepare));
     }
 
     private PreparedTransfer prepare(Approval approval) {

@@ -278,7 +278,7 @@ public final class Repayments implements LostPayments {
                         state -> state.open().queue(sender).underWay().stream()
                                 .filter(this::isListed)
                                 .findFirst())
-                .filter(next -> hasWaitedEnough(next) || PERMANENT_REFUSALS.contains(String.valueOf(next.reasonCode())))
+                .filter(next -> hasWaitedEnough(next) || isRefusedForGood(next))
                 .orElse(null);
         if (seen == null || !(seen.order() instanceof Order.Assets it)) {
             return;
@@ -297,6 +297,15 @@ public final class Repayments implements LostPayments {
                         state.journal().commit();
                     }
                 }));
+    }
+
+    /** A late hold that is not open cannot be placed again, so its release need not wait for any lost transfer. */
+    private boolean isRefusedForGood(Transfer transfer) {
+        String code = String.valueOf(transfer.reasonCode());
+        long ledgerMillis = nodes.ledger().map(StatusView.LedgerView::timeMillis).orElse(0L);
+        return PERMANENT_REFUSALS.contains(code)
+                || (code.equals(RejectionReason.UNKNOWN_HOLD.code())
+                        && transfer.paidOperations().stream().allMatch(each -> !(each instanceof HoldOperation it) || it.terms().isLateAt(ledgerMillis)));
     }
 
     /** One refused customer must not take the points of the others. False if nothing of the transfer can be paid. */
