@@ -4,7 +4,7 @@
 A RESTORE is the value HEIGHT:HASH:SLOT of a restore from a backup. Receipts of the blocks that it has lost are invalid.
 
 Only the genesis document has to be trusted. The exit status is 0 for a valid receipt and 1 otherwise. The sections (§)
-and rules (R-…) are those of protocol.md and protocol-assets.md.
+and rules (R-…) are those of protocol.md, protocol-assets.md and protocol-joint.md.
 """
 
 import json
@@ -14,12 +14,13 @@ import sys
 from datetime import date, timedelta
 from hashlib import sha256
 from pathlib import Path
-from typing import Any, Dict, List, NamedTuple, Tuple
+from typing import Any, Dict, List, NamedTuple, Optional, Tuple
 
 MAX = 2**63 - 1
 DAY_MILLIS = 86_400_000
 NO_KEY = bytes(32)
 FINALIZE = 3
+NEWEST_RULES = 4
 TRANSACTION = struct.Struct(">B4s32sQ32sQQQH")  # without memo and signature
 ASSET_TRANSACTION = struct.Struct(">B4s32sQQQH")  # without operations and signature
 HEADER = struct.Struct(">IQ32s32s32sQI32sQ")
@@ -88,22 +89,40 @@ def add(a: Point, b: Point) -> Point:
     return x3, (r * (v - x3) - s1 * hhh) % P, h * z1 * z2 % P
 
 
+def combine(a: int, b: int, x: int, is_odd: bool) -> Optional[Tuple[int, int]]:
+    """The point a·G + b·Q, where Q has this x and an odd or even y. None if there is no such Q, and at infinity."""
+    square = (x**3 + 7) % P
+    y = pow(square, (P + 1) // 4, P)
+    if x >= P or y * y % P != square:
+        return None
+    other = (x, y if y % 2 == is_odd else P - y, 1)
+    summands = (INFINITY, G, other, add(G, other))
+    point = INFINITY
+    for bit in reversed(range(256)):
+        point = add(double(point), summands[(a >> bit & 1) + 2 * (b >> bit & 1)])
+    inverse = pow(point[2], P - 2, P)
+    return (point[0] * inverse**2 % P, point[1] * inverse**3 % P) if point[2] != 0 else None
+
+
 def is_signed(key: bytes, message: bytes, signature: bytes) -> bool:
     """Whether this is a BIP-340 signature of the message by the x-only key."""
     x, r, s = (int.from_bytes(part, "big") for part in (key, signature[:32], signature[32:]))
-    square = (x**3 + 7) % P
-    y = pow(square, (P + 1) // 4, P)
-    if len(signature) != 64 or x >= P or r >= P or s >= N or y * y % P != square:
+    if len(signature) != 64 or s >= N:
         return False
     e = int.from_bytes(tagged("BIP0340/challenge", signature[:32], key, message), "big") % N
     # The point s·G − e·key. The key's point has an even y, so its negative has an odd one.
-    negative = (x, y if y % 2 else P - y, 1)
-    summands = (INFINITY, G, negative, add(G, negative))
-    point = INFINITY
-    for bit in reversed(range(256)):
-        point = add(double(point), summands[(s >> bit & 1) + 2 * (e >> bit & 1)])
-    inverse = pow(point[2], P - 2, P)
-    return point[2] != 0 and point[0] * inverse**2 % P == r and point[1] * inverse**3 % P % 2 == 0
+    point = combine(s, e, x, True)
+    return point is not None and point[0] == r and point[1] % 2 == 0
+
+
+def is_signed_by_ecdsa(key: bytes, digest: bytes, signature: bytes) -> bool:
+    """Whether this is an ECDSA signature of the digest by the compressed key, with the lower s (R-J4)."""
+    x, z, r, s = (int.from_bytes(part, "big") for part in (key[1:], digest, signature[:32], signature[32:]))
+    if not (0 < r < N and 0 < s <= N // 2):
+        return False
+    inverse = pow(s, N - 2, N)
+    point = combine(z * inverse % N, r * inverse % N, x, key[0] == 3)
+    return point is not None and point[0] % N == r
 
 
 def checksum(symbols: List[int]) -> int:
@@ -182,7 +201,7 @@ def network_of(document: Any) -> Network:
     quorum = isinstance(document, dict) and "quorum" in document
     entries = document.pop("assetEntries", []) if quorum else []
     rules = document["quorum"].pop("rules", 1) if quorum and isinstance(document["quorum"], dict) else 1
-    encoded_rules = number(rules, "rules", 1, 3, 4)
+    encoded_rules = number(rules, "rules", 1, NEWEST_RULES, 4)
     check(isinstance(entries, list) and (rules > 1 or not entries), "assetEntries is no list, or needs rules 2")
     (name, prefix, symbol, timestamp, easiest, initial, retargeting, spacing, half_life, subsidy, halving, checkpoint,
      block_bytes, fee, allocations, *rest) = values(document, GENESIS + " quorum" * quorum)
@@ -235,24 +254,16 @@ class Header(NamedTuple):
 def decode_header(value: Any) -> Header:
     data = unhex(value, "a header", HEADER.size)
     version, height, parent, transactions_root, state_root, timestamp, _, _, nonce = HEADER.unpack(data)
-    check(version in (1, 2, 3) and max(height, timestamp, nonce) <= MAX, "a header has an invalid number")
+    check(1 <= version <= NEWEST_RULES and max(height, timestamp, nonce) <= MAX, "a header has an invalid number")
     slot, ends_epoch = divmod(nonce, 2)
     return Header(hash_of(hash_of(data)), height, parent, transactions_root, state_root, ends_epoch == 1, version, slot)
 
 
-def check_signature(data: bytes, network: Network) -> None:
-    """Both versions of a transaction begin with the network's id and the sender."""
-    check(data[1:5] == network.hash[:4], "the transaction is for another network")
-    message = tagged("rensa/transaction", network.hash, data[:-64])
-    check(is_signed(data[5:37], message, data[-64:]), "the transaction's signature is invalid")
-
-
-def describe_payment(data: bytes, network: Network) -> str:
-    check(len(data) >= TRANSACTION.size, "the transaction is too short")
-    _, _, sender, nonce, recipient, amount, fee, until, length = TRANSACTION.unpack_from(data)
+def describe_payment(body: bytes, network: Network) -> str:
+    _, _, sender, nonce, recipient, amount, fee, until, length = TRANSACTION.unpack_from(body)
     check(max(nonce, amount, fee, until) <= MAX, "the transaction has an invalid number")
-    check(length <= 256 and len(data) == TRANSACTION.size + length + 64, "the transaction has a wrong length")
-    data[TRANSACTION.size:-64].decode()  # R-T7: fails unless the memo is UTF-8
+    check(length <= 256, "the memo is too long")
+    body[TRANSACTION.size:].decode()  # R-T7: fails unless the memo is UTF-8
     return f"{amount} mon from {address_of(network.prefix, sender)} to {address_of(network.prefix, recipient)}"
 
 
@@ -270,6 +281,38 @@ class Reader:
 
     def text(self) -> str:
         return self.take(self.number(2)).decode()
+
+
+def check_signers(reader: Reader, sender: bytes, digest: bytes) -> List[str]:
+    """Checks the policy and the signatures of a joint account (R-J1 to R-J4), and describes them."""
+    required, count = reader.take(2)
+    keys = [reader.take(33) for _ in range(count)]
+    check(1 <= required <= count <= 15 and all(key[0] in (2, 3) for key in keys)
+          and all(a[1:] < b[1:] for a, b in zip(keys, keys[1:])), "the policy is invalid")
+    check(tagged("rensa/joint", bytes([required, count]), *keys) == sender, "the policy is not that of the sender")
+    bits = reader.number(2)
+    signers = [key for i, key in enumerate(keys) if bits >> i & 1]
+    check(bits >> count == 0 and len(signers) == required, "the transaction has not exactly the required signers")
+    check(all(is_signed_by_ecdsa(key, digest, reader.take(64)) for key in signers), "a signer's signature is invalid")
+    return [f"joint account, {required} of {count} must sign"] + [
+        f"signer {key.hex()} {'signed' if key in signers else 'did not sign'}" for key in keys]
+
+
+def check_transaction(data: bytes, version: int, network: Network, rules: int) -> Tuple[bytes, List[str]]:
+    """Checks the signatures. Returns the bytes before them, and lines about the signers of a joint account."""
+    is_joint = data[:1] == bytes([version + 2])
+    check(is_joint or data[:1] == bytes([version]), "the version is not that of the transaction")
+    check(not is_joint or rules >= 4, "the rules of the block have no joint accounts")
+    reader = Reader(data)
+    # Both bodies begin with the network's id and the sender. Their fixed fields end with the length of the rest.
+    fixed = reader.take((TRANSACTION if version == 1 else ASSET_TRANSACTION).size)
+    body, sender = fixed + reader.take(int.from_bytes(fixed[-2:], "big")), fixed[5:37]
+    check(fixed[1:5] == network.hash[:4], "the transaction is for another network")
+    digest = tagged("rensa/transaction", network.hash, body)
+    signers = check_signers(reader, sender, digest) if is_joint else []
+    check(is_joint or is_signed(sender, digest, reader.take(64)), "the transaction's signature is invalid")
+    check(not reader.rest, "the transaction has a wrong length")
+    return body, signers
 
 
 class Asset(NamedTuple):
@@ -295,11 +338,8 @@ class Operation(NamedTuple):
     memo: str
 
 
-def decode_operations(data: bytes) -> List[Operation]:
-    check(len(data) >= ASSET_TRANSACTION.size, "the transaction is too short")
-    length = ASSET_TRANSACTION.unpack_from(data)[-1]
-    check(len(data) == ASSET_TRANSACTION.size + length + 64, "the transaction has a wrong length")
-    reader, operations = Reader(data[ASSET_TRANSACTION.size:-64]), []
+def decode_operations(body: bytes) -> List[Operation]:
+    reader, operations = Reader(body[ASSET_TRANSACTION.size:]), []
     while reader.rest:
         code = reader.number(1)
         check(code in OPERATIONS, "an operation has an unknown kind")
@@ -338,10 +378,10 @@ def describe_periods(operations: List[Operation], asset: Asset) -> List[str]:
     return lines
 
 
-def describe_assets(data: bytes, definitions: Any, network: Network, rules: int) -> List[str]:
+def describe_assets(body: bytes, definitions: Any, network: Network, rules: int) -> List[str]:
     """Checks the definitions of a receipt against its transaction, and describes operations and statements."""
     check(isinstance(definitions, list), "definitions is no list")
-    operations, encoded = decode_operations(data), [unhex(value, "a definition") for value in definitions]
+    operations, encoded = decode_operations(body), [unhex(value, "a definition") for value in definitions]
     check(rules >= 3 or all(it.kind not in KINDS_OF_RULES_3 for it in operations),
           "the rules of the block lack one of the operations")
     named = list(dict.fromkeys(operation.asset for operation in operations))
@@ -404,9 +444,8 @@ def verify(receipt: str, genesis: str, restores: List[str]) -> str:
 
     check(unhex(network_hash, "networkHash") == network.hash, "the receipt is for another network")
     data, chain = unhex(transaction, "the transaction"), [decode_header(header) for header in headers]
-    check(data[:1] == bytes([version]), "the version is not that of the transaction")
     check(not has_assets or chain[0].rules >= 2, "the rules of the block have no assets")
-    check_signature(data, network)
+    body, signers = check_transaction(data, version, network, chain[0].rules)
     check(root_of(data, path) == chain[0].transactions_root, "the path does not lead to the block's transactions")
     check(all(a.hash == b.parent for a, b in zip(chain, chain[1:])), "the headers are no chain")
 
@@ -423,9 +462,9 @@ def verify(receipt: str, genesis: str, restores: List[str]) -> str:
     for restore in restores:
         check_restore(restore, chain)
     if not has_assets:
-        return f"{describe_payment(data, network)} in block {chain[0].height}"
+        return "\n  ".join([f"{describe_payment(body, network)} in block {chain[0].height}"] + signers)
     title = f"operations of {address_of(network.prefix, data[5:37])} in block {chain[0].height}"
-    return "\n  ".join([title] + describe_assets(data, definitions[0], network, chain[0].rules))
+    return "\n  ".join([title] + signers + describe_assets(body, definitions[0], network, chain[0].rules))
 
 
 def main() -> int:

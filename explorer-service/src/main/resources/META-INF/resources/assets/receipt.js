@@ -2,13 +2,15 @@
 // anybody.
 import { toAddress } from "./address.js";
 import { fromHex, join, number, Reader, toHex } from "./bytes.js";
-import { sha256, taggedHash, verify } from "./libraries/noble.min.js";
+import { sha256, taggedHash, verify, verifyEcdsa } from "./libraries/noble.min.js";
 import { assetsOf, periodsOf, readDefinition, readOperations, rulesOf } from "./operations.js";
 
 const zeroKey = "00".repeat(32);
 const mostValidators = 63;
 const finalize = 3n;
-const newestRules = 3n;
+const mostSigners = 15;
+const jointRules = 4n;
+const newestRules = 4n;
 
 /** The receipt proves nothing; reason is a word that the page has a sentence for. */
 export class InvalidReceipt extends Error {
@@ -90,9 +92,29 @@ function readAssetBody(reader) {
   return { fee, operations: readOperations(reader.take(Number(reader.number(2)))) };
 }
 
+/** The policy of a joint account, and who has signed (docs/reference/protocol-joint.md, R-J1 to R-J3). */
+function readJoint(reader, sender) {
+  const [required, count] = reader.take(2);
+  const keys = Array.from({ length: count }, () => reader.hex(33));
+  const isOrdered = keys.every((key, i) => /^0[23]/.test(key) && (i === 0 || keys[i - 1].slice(2) < key.slice(2)));
+  const account = taggedHash("rensa/joint", Uint8Array.of(required, count), ...keys.map(fromHex));
+  if (required < 1 || count > mostSigners || !isOrdered || toHex(account) !== toHex(sender)) {
+    throw new Error("no policy of the sender");
+  }
+  const bits = Number(reader.number(2));
+  const signers = keys.filter((_, i) => (bits >> i) & 1);
+  if (bits >> count !== 0 || signers.length !== required) {
+    throw new Error("wrong signers");
+  }
+  return { required, keys, signers, signatures: signers.map(() => reader.take(64)) };
+}
+
 function readTransaction(bytes) {
   const reader = new Reader(bytes);
-  const version = Number(reader.number(1));
+  const [first] = reader.take(1);
+  // A joint account sends the bodies of versions 1 and 2 as versions 3 and 4.
+  const isJoint = first > 2;
+  const version = isJoint ? first - 2 : first;
   reader.take(4);
   const sender = reader.take(32);
   reader.number(8);
@@ -101,9 +123,16 @@ function readTransaction(bytes) {
   }
   const body = version === 1 ? readPayment(reader) : readAssetBody(reader);
   const unsigned = bytes.slice(0, reader.at);
-  const signature = reader.take(64);
+  const signed = isJoint ? { joint: readJoint(reader, sender) } : { signature: reader.take(64) };
   reader.end();
-  return { id: sha256(bytes), version, sender, ...body, unsigned, signature };
+  return { id: sha256(bytes), version, sender, ...body, unsigned, ...signed };
+}
+
+function isSigned({ sender, unsigned, signature, joint }, network) {
+  const digest = taggedHash("rensa/transaction", network, unsigned);
+  return joint
+    ? joint.signers.every((key, i) => verifyEcdsa(joint.signatures[i], digest, fromHex(key)))
+    : verify(signature, digest, sender);
 }
 
 function readStep(text) {
@@ -229,11 +258,11 @@ export function verifyReceipt(bytes, genesis, anchor, restores = []) {
   must(genesis.validators, "mined");
   must(headers.length > 0, "form");
   const network = fromHex(networkHash);
-  const message = taggedHash("rensa/transaction", network, transaction.unsigned);
-  must(verify(transaction.signature, message, transaction.sender), "signature");
+  must(isSigned(transaction, network), "signature");
   must(rootOf(transaction.id, path) === headers[0].transactionsRoot, "path");
   must(headers.every((header, i) => i === 0 || header.parent === headers[i - 1].hash), "headers");
   must(transaction.version === 1 || headers[0].rules >= rulesOf(transaction.operations), "rules");
+  must(!transaction.joint || headers[0].rules >= jointRules, "rules");
   must(definitions.map(({ id }) => id).join() === assetsOf(transaction.operations).join(), "definitions");
   let validators = genesis.validators;
   const anchors = [certificate.epoch, ...changes.map((each) => each.certificate.epoch), ...headers.map(({ hash }) => hash)];
@@ -247,6 +276,7 @@ export function verifyReceipt(bytes, genesis, anchor, restores = []) {
   return {
     id: toHex(transaction.id),
     sender: toAddress(genesis.addressPrefix, transaction.sender),
+    joint: transaction.joint,
     recipient: transaction.recipient && toAddress(genesis.addressPrefix, transaction.recipient),
     amount: transaction.amount,
     fee: transaction.fee,

@@ -121,6 +121,11 @@ function fillAssets({ operations, periods, definitions }, network) {
   document.getElementById("backing").hidden = !operations.some(({ kind }) => kind === "certify");
 }
 
+function fillSigners({ keys = [], signers = [] } = {}) {
+  const rows = keys.map((key) => copyOf("signer", { key }, [signers.includes(key) ? "signed" : "unsigned"]));
+  document.getElementById("signers").replaceChildren(...rows);
+}
+
 function time(millis) {
   return new Date(millis).toISOString().replace("T", " ").replace(/\..*/, " UTC");
 }
@@ -129,6 +134,7 @@ function fill(proof, network) {
   const texts = {
     amount: proof.amount && quantity(proof.amount, { decimals: coinDecimals, symbol: network.coinSymbol }),
     sender: proof.sender,
+    policy: proof.joint && `${proof.joint.required} / ${proof.joint.keys.length}`,
     recipient: proof.recipient,
     memo: proof.memo,
     block: `#${proof.block.height.toLocaleString("en")}`,
@@ -147,6 +153,7 @@ function fill(proof, network) {
     field.textContent = text ?? "";
     (field.closest("dl > div") ?? field).hidden = !text;
   }
+  fillSigners(proof.joint);
   fillAssets(proof, network);
 }
 

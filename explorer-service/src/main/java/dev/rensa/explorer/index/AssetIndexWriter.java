@@ -16,6 +16,7 @@ import dev.rensa.protocol.state.LotKey;
 import dev.rensa.protocol.state.StateEntry;
 import dev.rensa.protocol.transaction.AssetOperation;
 import dev.rensa.protocol.transaction.AssetTransaction;
+import dev.rensa.protocol.transaction.CoinTransaction;
 import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.service.database.Sql;
 import java.sql.SQLException;
@@ -209,6 +210,12 @@ final class AssetIndexWriter {
         for (int position = 0; position < transactions.size(); position++) {
             PublicKey sender = transactions.get(position).sender();
             long place = Place.of(height, position);
+            // The schema's index finds a coin transfer's memo by the length of a single signature.
+            if (transactions.get(position) instanceof CoinTransaction coins
+                    && coins.joint().isPresent()
+                    && !coins.memo().isEmpty()) {
+                rows.memos().add(new Named(coins.memo(), place));
+            }
             for (AssetOperation operation : operationsOf(transactions.get(position))) {
                 symbolOf(operation.asset()).ifPresent(symbol -> {
                     LotChange.of(operation, sender)

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class EntryQuery {
 
-    /** The memo of a coin transfer, as the schema's index writes it. */
+    /** The memo of a coin transfer with a single signature, as the schema's index writes it. */
     static final String MEMO = "substr(raw, 104, abs(length(raw) - 167))";
 
     static final String HAS_MEMO = "length(raw) > 167";
@@ -39,6 +39,7 @@ final class EntryQuery {
     private static final String WHOLE_RECIPIENT = "substr(raw, 46, 32) = ?";
 
     private final String isCoin;
+    private final String isJointCoin;
     private final PublicKey key;
     private final EntryFilter filter;
     private final List<Source> sources = new ArrayList<>();
@@ -50,6 +51,7 @@ final class EntryQuery {
 
     EntryQuery(Dialect dialect, PublicKey key, EntryFilter filter) {
         this.isCoin = ExplorerDatabase.isCoin(dialect);
+        this.isJointCoin = ExplorerDatabase.isJointCoin(dialect);
         this.key = key;
         this.filter = filter;
     }
@@ -97,24 +99,30 @@ final class EntryQuery {
     }
 
     private void addCoins(@Nullable String memo, @Nullable PublicKey other) {
-        String coins = "transfer WHERE " + isCoin + " AND ";
         if (memo != null) {
-            String withMemo = coins + HAS_MEMO + " AND " + MEMO + " = ? AND ";
             String either = "(" + WHOLE_SENDER + " OR " + WHOLE_RECIPIENT + ")";
             String both = "(" + WHOLE_SENDER + " AND " + WHOLE_RECIPIENT + ")";
+            String parties = other == null ? either : "(" + both + " OR " + both + ")";
             List<byte[]> keys = (other == null ? Stream.of(key, key) : Stream.of(key, other, other, key))
                     .map(PublicKey::toBytes)
                     .toList();
             sources.add(new Source(
-                    withMemo + (other == null ? either : "(" + both + " OR " + both + ")"),
+                    "transfer WHERE " + isCoin + " AND " + HAS_MEMO + " AND " + MEMO + " = ? AND " + parties,
+                    List.of(Rows.utf8(memo), keys)));
+            sources.add(new Source(
+                    "operation_memo JOIN transfer USING (place) WHERE memo = ? AND " + isJointCoin + " AND " + parties,
                     List.of(Rows.utf8(memo), keys)));
         } else if (other != null) {
-            sources.add(new Source(coins + SENDER + " AND " + RECIPIENT, List.of(side(key), side(other))));
-            sources.add(new Source(coins + SENDER + " AND " + RECIPIENT, List.of(side(other), side(key))));
+            for (String kind : List.of(isCoin, isJointCoin)) {
+                String pair = "transfer WHERE " + kind + " AND " + SENDER + " AND " + RECIPIENT;
+                sources.add(new Source(pair, List.of(side(key), side(other))));
+                sources.add(new Source(pair, List.of(side(other), side(key))));
+            }
         } else {
-            // Both versions have the sender at the same offset, and the sender pays the fee.
+            // All versions have the sender at the same offset, and the sender pays the fee.
             sources.add(new Source("transfer WHERE " + SENDER, side(key)));
-            sources.add(new Source(coins + RECIPIENT, side(key)));
+            sources.add(
+                    new Source("transfer WHERE (" + isCoin + " OR " + isJointCoin + ") AND " + RECIPIENT, side(key)));
         }
     }
 

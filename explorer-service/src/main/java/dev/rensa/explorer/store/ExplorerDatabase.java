@@ -54,8 +54,9 @@ public final class ExplorerDatabase extends Database {
     static Flyway additions(Flyway flyway) {
         Map<String, String> placeholders =
                 new HashMap<>(flyway.getConfiguration().getPlaceholders());
-        placeholders.put(
-                "is_coin", isCoin(new ExplorerDatabase(flyway.getConfiguration().getDataSource()).dialect()));
+        Dialect dialect = new ExplorerDatabase(flyway.getConfiguration().getDataSource()).dialect();
+        placeholders.put("is_coin", isCoin(dialect));
+        placeholders.put("is_joint_coin", isJointCoin(dialect));
         return Flyway.configure(flyway.getConfiguration().getClassLoader())
                 .configuration(flyway.getConfiguration())
                 .table("flyway_additions_history")
@@ -68,7 +69,16 @@ public final class ExplorerDatabase extends Database {
 
     /** The condition for a transaction of version 1. A partial index serves only queries that repeat its literal. */
     public static String isCoin(Dialect dialect) {
-        return "substr(raw, 1, 1) = " + (dialect == Dialect.SQLITE ? "x'01'" : "decode('01', 'hex')");
+        return beginsWith("01", dialect);
+    }
+
+    /** The same for a coin transfer from a joint account. */
+    public static String isJointCoin(Dialect dialect) {
+        return beginsWith("03", dialect);
+    }
+
+    private static String beginsWith(String hex, Dialect dialect) {
+        return "substr(raw, 1, 1) = " + (dialect == Dialect.SQLITE ? "x'" + hex + "'" : "decode('" + hex + "', 'hex')");
     }
 
     /** The first eight bytes as a signed number that orders as the unsigned bytes do. */

@@ -42,7 +42,8 @@ class OperationDigestTest {
     }
 
     private static TransactionInfo with(OperationInfo... operations) {
-        return new TransactionInfo("", "issuer", 0, "issuer", 0, 0, 0, "", "", 0, null, 2, List.of(operations), null);
+        return new TransactionInfo(
+                "", "issuer", 0, "issuer", 0, 0, 0, "", "", 0, null, 2, List.of(operations), null, null);
     }
 
     private static OperationInfo operation(String kind, String holder, String recipient, Long amount, String memo) {

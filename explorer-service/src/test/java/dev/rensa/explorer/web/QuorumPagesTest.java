@@ -20,10 +20,12 @@ import dev.rensa.explorer.fixture.TestNetwork;
 import dev.rensa.explorer.fixture.VotingNetwork;
 import dev.rensa.fixture.Patience;
 import dev.rensa.protocol.genesis.GenesisDocument;
+import dev.rensa.protocol.joint.Ecdsa;
 import dev.rensa.protocol.receipt.Receipt;
 import io.quarkus.test.common.TestResourceScope;
 import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
+import io.restassured.path.json.JsonPath;
 import io.restassured.response.ValidatableResponse;
 import java.time.Duration;
 import java.util.List;
@@ -154,6 +156,27 @@ class QuorumPagesTest {
                 .body(Map.of("node", node, "behaviour", behaviour))
                 .post("/api/lab/validators")
                 .then();
+    }
+
+    @Test
+    void shouldShowThePolicyOfAJointPaymentAndWhoSigned() {
+        String path = "/tx/" + VotingNetwork.JOINT_PAYMENT.id();
+        String alice = Ecdsa.keyOf(ALICE).toHex();
+        String bob = Ecdsa.keyOf(TestNetwork.BOB).toHex();
+        String carol = Ecdsa.keyOf(TestNetwork.CAROL).toHex();
+
+        assertThat(words(path, "en"))
+                .contains(
+                        "Joint account Signatures required: 2 / 3",
+                        "Signed " + alice,
+                        "Signed " + bob,
+                        "Did not sign " + carol);
+        assertThat(words(path, "ja")).contains("共同アカウント", "署名あり " + alice, "署名なし " + carol);
+        assertThat(words("/tx/" + VotingNetwork.PAYMENT.id(), "en")).doesNotContain("Joint account");
+        JsonPath shown = get("/api" + path).jsonPath();
+        assertThat(shown.getInt("joint.required")).isEqualTo(2);
+        assertThat(shown.<String>getList("joint.keys")).containsExactlyInAnyOrder(alice, bob, carol);
+        assertThat(shown.<String>getList("joint.signers")).containsExactlyInAnyOrder(alice, bob);
     }
 
     @Test

@@ -165,6 +165,41 @@ class VerifyBrowserTest extends BrowserStories {
         }
     }
 
+    @Test
+    void shouldAgreeWithTheOtherVerifiersOnJointAccountsAndShowTheSigners() throws IOException {
+        Path folder = Path.of("../libs/protocol/src/test/resources/vectors/joint");
+        List<String> rows = Files.readAllLines(folder.resolve("verdicts.csv"));
+        Page page = browser.desk();
+        page.navigate("/verify");
+        choose(page, "#genesis", Files.readString(folder.resolve("genesis.json")));
+
+        for (String row : rows.subList(1, rows.size())) {
+            String[] cells = row.split(",", -1);
+            choose(page, "#receipt", Files.readString(folder.resolve(cells[0] + ".json")));
+            assertThat(page.locator(VERDICT).getAttribute("data-outcome"))
+                    .as(row)
+                    .isEqualTo(Boolean.parseBoolean(cells[1]) ? "valid" : "invalid");
+        }
+
+        choose(page, "#receipt", Files.readString(folder.resolve("statement.json")));
+        assertThat(page.locator("#statements dd")).containsText(new String[] {"500 POINT", "200 POINT"});
+        choose(page, "#receipt", Files.readString(folder.resolve("payment.json")));
+        assertThat(field(page, "policy")).hasText("2 / 3");
+        assertThat(page.locator("#signers .chip")).hasText(new String[] {"Signed", "Did not sign", "Signed"});
+        Browser.picture(page, "verify-joint", true);
+        Browser.mustBeOpenToAll(page);
+
+        choose(page, "#genesis", sample("genesis"));
+        choose(page, "#receipt", sample("payment"));
+        assertThat(field(page, "sender")).isVisible();
+        assertThat(field(page, "policy")).isHidden();
+
+        Page japanese = browser.desk("ja", ColorScheme.DARK);
+        japanese.navigate("/tx/" + VotingNetwork.JOINT_PAYMENT.id());
+        Browser.picture(japanese, "joint-payment-ja", true);
+        Browser.mustBeOpenToAll(japanese);
+    }
+
     private static String sample(String name) throws IOException {
         return Files.readString(Path.of("../libs/protocol/src/test/resources/vectors/assets", name + ".json"));
     }
@@ -273,7 +308,13 @@ class VerifyBrowserTest extends BrowserStories {
     @Test
     void shouldFitAPhoneAndKeepNobodyOut() {
         Page phone = browser.phone();
-        for (String path : List.of("/", "/validators", "/verify", "/block/2", "/tx/" + PAYMENT.id())) {
+        for (String path : List.of(
+                "/",
+                "/validators",
+                "/verify",
+                "/block/2",
+                "/tx/" + VotingNetwork.JOINT_PAYMENT.id(),
+                "/tx/" + PAYMENT.id())) {
             phone.navigate(path);
             assertThat(phone.evaluate("document.documentElement.scrollWidth"))
                     .as(path)

@@ -20,7 +20,7 @@ final class Offers {
      */
     static final int KEPT = 40_000;
 
-    /** The size of those that are kept. Only transactions of version 2 reach it before that number. */
+    /** The size of those that are kept. Only operations on assets and joint transactions reach it before that number. */
     static final int KEPT_BYTES = KEPT * CoinTransaction.MAX_BYTES;
 
     /**

@@ -42,6 +42,14 @@ final class AdmissionRules {
 
     /** Checks the transaction's fields against the network and the head. */
     Optional<Rejection> checkForm(Transaction transaction) {
+        // R-J5: also behind a nonce gap. A node of an earlier release would ban whoever relays a joint transaction.
+        Optional<Rejection> tooEarly =
+                transaction.joint().flatMap(_ -> ledger.nextBlock().checkJoint(transaction));
+        if (tooEarly.isPresent()) {
+            return chain.genesis().quorum().isPresent()
+                    ? tooEarly
+                    : reject(RejectionReason.UNKNOWN_VERSION, "a network that mines has no joint accounts");
+        }
         if (transaction instanceof AssetTransaction && !ledger.nextBlock().hasAssets()) {
             return reject(
                     RejectionReason.UNKNOWN_VERSION, "transaction version 2 is unknown; this network uses version 1");
@@ -65,13 +73,10 @@ final class AdmissionRules {
                             + blockBytes
                             + (transaction instanceof AssetTransaction ? ": send fewer operations together" : ""));
         }
-        // Also behind a nonce gap. A node of an earlier release would ban whoever relays a joint transaction.
-        Optional<Rejection> tooEarly =
-                transaction.joint().flatMap(_ -> ledger.nextBlock().checkJoint(transaction));
-        return tooEarly.or(() -> switch (transaction) {
+        return switch (transaction) {
             case CoinTransaction coin -> checkHeight(coin);
             case AssetTransaction assets -> checkAssets(assets);
-        });
+        };
     }
 
     private Optional<Rejection> checkHeight(CoinTransaction transaction) {

@@ -9,6 +9,7 @@ import static org.hamcrest.Matchers.lessThan;
 import static org.hamcrest.Matchers.nullValue;
 
 import dev.rensa.fixture.Patience;
+import dev.rensa.protocol.block.RulesVersion;
 import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.response.ValidatableResponse;
@@ -58,7 +59,8 @@ class LabValidatorApiTest {
                 .statusCode(200)
                 .body("rules.current", is(1))
                 .body("rules.armed.size()", is(0));
-        expectProblem(admin().put("/validators/rules/4").then(), 400, "unknown-version");
+        expectProblem(
+                admin().put("/validators/rules/" + (RulesVersion.NEWEST + 1)).then(), 400, "unknown-version");
 
         admin().put("/validators/rules/2").then().statusCode(200);
         Patience.until(

@@ -53,6 +53,7 @@ class DecodersTest {
             "ArmingOrder",
             "BackupCursor",
             "Ballot",
+            "Ecdsa",
             "Epochs",
             "Evidence",
             "LabClock",

@@ -3,6 +3,8 @@ package dev.rensa.node.fuzz;
 import dev.rensa.protocol.codec.MalformedException;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.genesis.DevelopmentGenesis;
+import dev.rensa.protocol.transaction.AssetTransaction;
+import dev.rensa.protocol.transaction.CoinTransaction;
 import dev.rensa.protocol.transaction.Transaction;
 
 /** Transactions as clients and peers send them; random bytes must never have a valid signature. */
@@ -12,7 +14,7 @@ public final class TransactionFuzz {
     private TransactionFuzz() {}
 
     public static void fuzzerTestOneInput(byte[] input) {
-        FuzzCheck.roundTrip(input, Transaction::decode, Transaction::toBytes);
+        FuzzCheck.roundTrip(input, Transaction::decode, TransactionFuzz::encode);
         try {
             if (Transaction.decode(input).isSignedFor(NETWORK)) {
                 throw new AssertionError("a forged signature");
@@ -20,5 +22,16 @@ public final class TransactionFuzz {
         } catch (MalformedException e) {
             FuzzCheck.requireSentence(e);
         }
+    }
+
+    /** A transaction keeps its bytes, so only its parts show what was read of a policy. */
+    private static byte[] encode(Transaction read) {
+        return read.joint()
+                .<Transaction>map(joint -> switch (read) {
+                    case CoinTransaction coins -> coins.body().withSignatures(joint);
+                    case AssetTransaction assets -> assets.body().withSignatures(joint);
+                })
+                .orElse(read)
+                .toBytes();
     }
 }

@@ -47,6 +47,7 @@ class ConsensusMutantsTest {
             FairShareTest.class,
             RestoreRulesTest.class,
             RulesSwitchTest.class,
+            JointAccountTest.class,
             LedgerTimeTest.class,
             UnknownRulesTest.class,
             ValidatorOperationTest.class,

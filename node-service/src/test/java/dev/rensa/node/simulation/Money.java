@@ -1,5 +1,6 @@
 package dev.rensa.node.simulation;
 
+import dev.rensa.node.fuzz.JointSamples;
 import dev.rensa.protocol.crypto.PrivateKey;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.genesis.Allocation;
@@ -96,6 +97,7 @@ final class Money {
     static List<PublicKey> everyone(int nodes) {
         List<PublicKey> everyone = new ArrayList<>(MINERS.subList(0, nodes));
         KEYS.forEach(key -> everyone.add(key.publicKey()));
+        everyone.add(JointSamples.ACCOUNT);
         return everyone;
     }
 

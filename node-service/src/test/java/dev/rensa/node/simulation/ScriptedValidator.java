@@ -99,7 +99,11 @@ final class ScriptedValidator {
 
     /** The same for a program that knows rules 2. */
     ScriptedValidator asReleasedWithAssets() {
-        agent = "rensa/0.3.0 rules/2";
+        return asAgent("rensa/0.3.0 rules/2");
+    }
+
+    ScriptedValidator asAgent(String name) {
+        agent = name;
         return this;
     }
 

@@ -126,8 +126,11 @@ final class World {
 
     /** One validator under rules 2, whose blocks hold the largest transactions. */
     static World ofLargeBlocks(long seed) {
-        Validators one = new Validators(List.of(SimulatedNode.keyOf(0).publicKey()));
-        return new World(seed, new Money(1 << 20, new QuorumRules(one, 20_000, RulesVersion.ASSETS)));
+        return ofOneValidator(seed, RulesVersion.ASSETS, 1 << 20);
+    }
+
+    static World ofOneValidator(long seed, int rules, int maxBlockBytes) {
+        return new World(seed, new Money(maxBlockBytes, new QuorumRules(firstNodes(1), 20_000, rules)));
     }
 
     /** For the nodes that are added from now on. */

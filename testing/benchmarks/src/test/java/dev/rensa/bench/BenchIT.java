@@ -31,6 +31,7 @@ class BenchIT {
         assertThat(bench("abcj --networks 1,4q --transfers 10000 --accounts 1000 --peers 1 --nodes 3 --holders 50"))
                 .contains(
                         "| a | confirmed, one node |",
+                        "| q | payments of 2 of 3 ÷ ordinary ones |",
                         "| q | final asset operations, 4 validators |",
                         "| q | time to finality, Rensa with one validator down, p50 |",
                         "| b | full sync from 1 peer |",

@@ -200,7 +200,7 @@ class AssetsApiTest {
                 .containsExactlyInAnyOrder(500, 1050);
         assertThat(get("/transfers/" + opening).getLong("fee"))
                 .isEqualTo(Amount.ofCoins(2).mon());
-        assertThat(get("/status").getInt("rules")).isEqualTo(3);
+        assertThat(get("/status").getInt("rules")).isEqualTo(RulesVersion.NEWEST);
     }
 
     private void refusesBadInput() {

@@ -9,10 +9,23 @@ import static org.hamcrest.Matchers.equalTo;
 import static org.hamcrest.Matchers.nullValue;
 
 import dev.rensa.protocol.address.Address;
+import dev.rensa.protocol.asset.AssetDefinition;
+import dev.rensa.protocol.asset.Day;
+import dev.rensa.protocol.crypto.PrivateKey;
 import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.protocol.genesis.Genesis;
+import dev.rensa.protocol.joint.Ecdsa;
+import dev.rensa.protocol.joint.JointPolicy;
+import dev.rensa.protocol.joint.JointSignatures;
 import dev.rensa.protocol.mnemonic.Mnemonic;
+import dev.rensa.protocol.money.Amount;
+import dev.rensa.protocol.transaction.AssetBody;
+import dev.rensa.protocol.transaction.AssetOperation;
+import dev.rensa.protocol.transaction.TransferBody;
+import dev.rensa.wallet.fixture.AssetSteps;
 import dev.rensa.wallet.fixture.FakeChain;
 import dev.rensa.wallet.fixture.FakeNetwork;
+import dev.rensa.wallet.fixture.OutsideIssuer;
 import dev.rensa.wallet.fixture.Rounds;
 import dev.rensa.wallet.fixture.WalletSteps;
 import io.quarkus.test.common.QuarkusTestResource;
@@ -21,10 +34,12 @@ import io.restassured.http.ContentType;
 import io.restassured.response.ValidatableResponse;
 import java.security.SecureRandom;
 import java.time.Instant;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -132,6 +147,59 @@ class BooksApiTest {
                         line -> assertThat(line).startsWith("opening,,10,"),
                         line -> assertThat(line).startsWith("payment,-1.5,8.5,").contains("'=珈琲," + RECIPIENT),
                         line -> assertThat(line).startsWith("closing,,8.5,"));
+    }
+
+    @Test
+    void shouldKeepTheBooksOfAWatchedJointAccount() {
+        List<PrivateKey> keys = Stream.of("21", "22", "23")
+                .map(it -> PrivateKey.of(HexFormat.of().parseHex(it.repeat(32))))
+                .toList();
+        JointPolicy policy = JointPolicy.of(2, keys.stream().map(Ecdsa::keyOf).toList());
+        String treasury = new Address("rns", policy.account()).toString();
+        String id = create(Map.of("label", "treasury", "addresses", List.of(treasury)))
+                .statusCode(201)
+                .extract()
+                .path("id");
+        String payee = WalletSteps.wallet("payee of the treasury");
+        PublicKey recipient = Address.parse(WalletSteps.address(payee), "rns").key();
+        WalletSteps.fund(id, chain);
+        int networkId = Genesis.networkId(chain.network());
+        AssetDefinition asset = OutsideIssuer.definition(policy.account(), AssetSteps.freshSymbol());
+        TransferBody coins = TransferBody.of(networkId, policy.account(), 0, recipient, Amount.ofCoins(2))
+                .withMemo("rent");
+        AssetBody points = AssetBody.of(
+                        networkId,
+                        policy.account(),
+                        1,
+                        List.of(
+                                new AssetOperation.Define(asset, ""),
+                                new AssetOperation.Issue(asset.id(), policy.account(), Day.NEVER, 500, ""),
+                                new AssetOperation.Send(asset.id(), recipient, Day.NEVER, 120, "")))
+                .withFee(Amount.ofCoins(1));
+
+        assertThat(chain.submit(List.of(
+                                coins.withSignatures(JointSignatures.sign(
+                                        policy, coins.jointDigest(chain.network()), keys.subList(0, 2))),
+                                points.withSignatures(JointSignatures.sign(
+                                        policy, points.jointDigest(chain.network()), keys.subList(1, 3)))))
+                        .rejections())
+                .isEmpty();
+        AssetSteps.mineUntil(
+                chain, "/wallets/" + payee + "/received?asset=all", "received.state", List.of("final", "final"));
+        WalletSteps.awaitBooks(id, chain);
+
+        when().get("/wallets/" + id + "/statement")
+                .then()
+                .body("rows.quantity", contains("10", "-2", "-1"))
+                .body("rows[1].memo", equalTo("rent"))
+                .body("closing.quantity", equalTo("7"));
+        when().get("/wallets/" + id + "/statement?asset=" + asset.symbol())
+                .then()
+                .body("rows.quantity", contains("500", "-120"))
+                .body("closing.quantity", equalTo("380"));
+        when().get("/wallets/" + payee + "/received?asset=all")
+                .then()
+                .body("received.sender", contains(treasury, treasury));
     }
 
     private static String words() {

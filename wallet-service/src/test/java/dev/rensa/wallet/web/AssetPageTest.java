@@ -13,6 +13,7 @@ import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Route;
 import com.microsoft.playwright.options.AriaRole;
 import com.microsoft.playwright.options.ColorScheme;
+import dev.rensa.protocol.block.RulesVersion;
 import dev.rensa.wallet.fixture.AssetSteps;
 import dev.rensa.wallet.fixture.Chromium;
 import dev.rensa.wallet.fixture.FakeNetwork;
@@ -144,7 +145,9 @@ class AssetPageTest extends PageTestBase {
         page.route(
                 Pattern.compile("/status$"),
                 route -> route.fulfill(new Route.FulfillOptions()
-                        .setBody(when().get("/status").asString().replace("\"rules\":3", "\"rules\":1"))));
+                        .setBody(when().get("/status")
+                                .asString()
+                                .replace("\"rules\":" + RulesVersion.NEWEST, "\"rules\":1"))));
 
         page.navigate("/#/wallets/" + wallet);
         button(page, "Search").click();

@@ -160,7 +160,8 @@ public final class ChainViews {
                 status,
                 operations == null ? CoinTransaction.VERSION : AssetTransaction.VERSION,
                 operations == null ? null : OperationInfo.of(operations, queries),
-                view.validUntilMillis());
+                view.validUntilMillis(),
+                view.joint());
     }
 
     public AccountInfo account(IndexedAccount account) {

@@ -2,6 +2,7 @@ package dev.rensa.explorer.api.view;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
+import dev.rensa.protocol.api.JointView;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -21,7 +22,8 @@ public record TransactionInfo(
         TransactionStatus status,
         int version,
         @Nullable List<OperationInfo> operations,
-        @Nullable Long validUntilMillis) {
+        @Nullable Long validUntilMillis,
+        @Nullable JointView joint) {
 
     /** The status of a transaction. */
     @JsonInclude(JsonInclude.Include.NON_NULL)

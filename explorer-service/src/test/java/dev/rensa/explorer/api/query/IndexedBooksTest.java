@@ -20,6 +20,7 @@ import dev.rensa.explorer.fixture.FakeNode;
 import dev.rensa.explorer.fixture.TestChain;
 import dev.rensa.explorer.fixture.TestNetwork;
 import dev.rensa.explorer.fixture.TestWatch;
+import dev.rensa.explorer.fixture.Treasury;
 import dev.rensa.explorer.fixture.VotingNetwork;
 import dev.rensa.explorer.index.ChainIndexer;
 import dev.rensa.explorer.index.ChainQueries;
@@ -187,6 +188,45 @@ class IndexedBooksTest {
         assertThat(database.queries().withMemoPrefix("order 4", 9))
                 .extracting(IndexedTransaction::height)
                 .containsExactly(3L, 1L, 1L);
+    }
+
+    @Test
+    void shouldFindThePaymentsOfAJointAccountLikeOthers() {
+        long time = CAFE.tip().header().timestampMillis();
+        PublicKey treasury = Treasury.POLICY.account();
+        index(CAFE.withAt(time + 1, transfer(ALICE, 3, treasury, 10, ""))
+                .withAt(time + 2, Treasury.payment(GENESIS, 0, CAROL.publicKey(), "order 47"))
+                .withAt(time + 3, Treasury.payment(GENESIS, 1, BOB.publicKey(), "")));
+        String from = new Address(GENESIS.addressPrefix(), treasury).toString();
+
+        assertThat(heights(CAROL, null, null, null)).containsExactly(7L, 4L, 1L);
+        assertThat(heights(CAROL, null, "order 47", null)).containsExactly(7L, 1L);
+        assertThat(heights(CAROL, null, "order 47", ALICE)).containsExactly(1L);
+        assertThat(heights(BOB, null, "order 47", null)).isEmpty();
+        assertThat(accounts.history(address(BOB), new EntryChoice(null, null, from, null, null, null), null)
+                        .entries())
+                .extracting(AccountHistoryInfo.EntryInfo::height)
+                .containsExactly(8L);
+        assertThat(database.queries().withMemo("order 47", 9))
+                .extracting(IndexedTransaction::height)
+                .containsExactly(7L, 1L);
+        assertThat(statements
+                        .statement(address(CAROL), EntryChoice.period(null, null, null, null), null, 9)
+                        .rows())
+                .extracting(StatementRowInfo::kind, StatementRowInfo::balance)
+                .endsWith(tuple("in", 10L));
+        assertThat(statements
+                        .statement(from, EntryChoice.period(null, null, null, null), null, 9)
+                        .rows())
+                .extracting(StatementRowInfo::kind, StatementRowInfo::balance)
+                .containsExactly(tuple("in", 10L), tuple("out", 7L), tuple("out", 4L));
+
+        index(CAFE.withAt(time + 4)
+                .withAt(time + 5)
+                .withAt(time + 6)
+                .withAt(time + 7, transfer(ALICE, 3, treasury, 1, "")));
+        assertThat(database.count("operation_memo WHERE place >= " + (6L << 18)))
+                .isZero();
     }
 
     @Test

@@ -13,12 +13,13 @@ import java.lang.foreign.MemoryLayout;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.SymbolLookup;
 import java.lang.invoke.MethodHandle;
+import java.util.Arrays;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps recent public keys in libsecp256k1's parsed form. Parsing takes a square root, which is an eighth of a check.
- * The JNI binding parses the key for every signature, so this class calls the same two functions of the same library
+ * The JNI binding parses the key for every signature, so this class calls the same functions of the same library
  * directly. Not thread-safe.
  */
 final class CachingVerifier implements SignatureVerifier {
@@ -26,7 +27,7 @@ final class CachingVerifier implements SignatureVerifier {
     /** Each key has one slot, which keeps the newest key. A collision costs only the usual parsing. */
     private static final int SLOTS = 4_096;
 
-    /** The size of {@code secp256k1_xonly_pubkey}, which the library guarantees. */
+    /** The size of a parsed key of either kind, and of a parsed ECDSA signature, which the library guarantees. */
     private static final long PARSED_BYTES = 64;
 
     /** Constant while a native program is built, so that the program contains no foreign calls. */
@@ -35,6 +36,9 @@ final class CachingVerifier implements SignatureVerifier {
     private static final String STATIC_CONTEXT = "secp256k1_context_static";
     private static final String PARSE_FUNCTION = "secp256k1_xonly_pubkey_parse";
     private static final String VERIFY_FUNCTION = "secp256k1_schnorrsig_verify";
+    private static final String PARSE_SIGNER_FUNCTION = "secp256k1_ec_pubkey_parse";
+    private static final String PARSE_ECDSA_FUNCTION = "secp256k1_ecdsa_signature_parse_compact";
+    private static final String VERIFY_ECDSA_FUNCTION = "secp256k1_ecdsa_verify";
 
     private final @Nullable PublicKey[] keys = new PublicKey[SLOTS];
     private final Arena arena = Arena.ofAuto();
@@ -43,6 +47,13 @@ final class CachingVerifier implements SignatureVerifier {
     private final MemorySegment messageBuffer = arena.allocate(Schnorr.MESSAGE_LENGTH);
     private final MemorySegment signatureBuffer = arena.allocate(Signature.LENGTH);
 
+    /** The keys of ECDSA have slots of their own. */
+    private final byte[] @Nullable [] signers = new byte[SLOTS][];
+
+    private final MemorySegment parsedSigners = arena.allocate(SLOTS * PARSED_BYTES, Long.BYTES);
+    private final MemorySegment signerBuffer = arena.allocate(1 + PublicKey.LENGTH);
+    private final MemorySegment parsedSignature = arena.allocate(PARSED_BYTES, Long.BYTES);
+
     private CachingVerifier() {}
 
     /** Falls back to the binding where the library's own functions are not visible. */
@@ -50,7 +61,13 @@ final class CachingVerifier implements SignatureVerifier {
         // This loads the library.
         var _ = Secp256k1.get();
         return IS_NATIVE_PROGRAM
-                        || Stream.of(STATIC_CONTEXT, PARSE_FUNCTION, VERIFY_FUNCTION)
+                        || Stream.of(
+                                        STATIC_CONTEXT,
+                                        PARSE_FUNCTION,
+                                        VERIFY_FUNCTION,
+                                        PARSE_SIGNER_FUNCTION,
+                                        PARSE_ECDSA_FUNCTION,
+                                        VERIFY_ECDSA_FUNCTION)
                                 .anyMatch(name ->
                                         SymbolLookup.loaderLookup().find(name).isEmpty())
                 ? Schnorr::verify
@@ -83,6 +100,31 @@ final class CachingVerifier implements SignatureVerifier {
         }
     }
 
+    @Override
+    public boolean verifyEcdsa(byte[] key33, byte[] digest32, Signature signature) {
+        Schnorr.requireLength("digest", digest32);
+        int slot = (key33[1] << Byte.SIZE | Byte.toUnsignedInt(key33[2])) & (SLOTS - 1);
+        MemorySegment parsed = parsedSigners.asSlice(slot * PARSED_BYTES, PARSED_BYTES);
+        try {
+            if (!Arrays.equals(key33, signers[slot])) {
+                signers[slot] = null;
+                MemorySegment key = fill(signerBuffer, key33);
+                if ((int) Library.PARSE_SIGNER.invokeExact(Library.CONTEXT, parsed, key, (long) key33.length) != 1) {
+                    return false;
+                }
+                signers[slot] = key33.clone();
+            }
+            MemorySegment compact = fill(signatureBuffer, signature.uncopied());
+            if ((int) Library.PARSE_ECDSA.invokeExact(Library.CONTEXT, parsedSignature, compact) != 1) {
+                return false;
+            }
+            MemorySegment digest = fill(messageBuffer, digest32);
+            return (int) Library.VERIFY_ECDSA.invokeExact(Library.CONTEXT, parsedSignature, digest, parsed) == 1;
+        } catch (Throwable e) {
+            throw new IllegalStateException("could not call libsecp256k1", e);
+        }
+    }
+
     private static MemorySegment fill(MemorySegment buffer, byte[] bytes) {
         MemorySegment.copy(bytes, 0, buffer, JAVA_BYTE, 0, bytes.length);
         return buffer;
@@ -92,6 +134,9 @@ final class CachingVerifier implements SignatureVerifier {
     private static final class Library {
         static final MethodHandle PARSE = function(PARSE_FUNCTION, ADDRESS, ADDRESS, ADDRESS);
         static final MethodHandle VERIFY = function(VERIFY_FUNCTION, ADDRESS, ADDRESS, ADDRESS, JAVA_LONG, ADDRESS);
+        static final MethodHandle PARSE_SIGNER = function(PARSE_SIGNER_FUNCTION, ADDRESS, ADDRESS, ADDRESS, JAVA_LONG);
+        static final MethodHandle PARSE_ECDSA = function(PARSE_ECDSA_FUNCTION, ADDRESS, ADDRESS, ADDRESS);
+        static final MethodHandle VERIFY_ECDSA = function(VERIFY_ECDSA_FUNCTION, ADDRESS, ADDRESS, ADDRESS, ADDRESS);
 
         /** The library's constant context. It is sufficient for all operations without secret keys. */
         static final MemorySegment CONTEXT = SymbolLookup.loaderLookup()

@@ -2,10 +2,11 @@ package dev.rensa.protocol.joint;
 
 import dev.rensa.protocol.codec.ByteReader;
 import dev.rensa.protocol.crypto.PrivateKey;
+import dev.rensa.protocol.crypto.Schnorr;
 import dev.rensa.protocol.crypto.Sha256;
 import dev.rensa.protocol.crypto.Signature;
+import dev.rensa.protocol.crypto.SignatureVerifier;
 import fr.acinq.secp256k1.Secp256k1;
-import fr.acinq.secp256k1.Secp256k1Exception;
 import java.util.Arrays;
 import java.util.HexFormat;
 
@@ -34,17 +35,14 @@ public final class Ecdsa {
 
     /** Whether the signature is valid, and has the lower of its two values of s. Anybody can compute the higher one. */
     public static boolean verify(SignerKey key, byte[] digest32, Signature signature) {
+        return verify(key, digest32, signature, Schnorr::verify);
+    }
+
+    static boolean verify(SignerKey key, byte[] digest32, Signature signature, SignatureVerifier verifier) {
         requireDigest(digest32);
         byte[] bytes = signature.toBytes();
-        if (Arrays.compareUnsigned(bytes, HIGHEST_S.length, bytes.length, HIGHEST_S, 0, HIGHEST_S.length) > 0) {
-            return false;
-        }
-        try {
-            return Secp256k1.get().verify(bytes, digest32, key.toBytes());
-        } catch (Secp256k1Exception e) {
-            // The lengths are valid, so the key is not on the curve, or r is out of range.
-            return false;
-        }
+        return Arrays.compareUnsigned(bytes, HIGHEST_S.length, bytes.length, HIGHEST_S, 0, HIGHEST_S.length) <= 0
+                && verifier.verifyEcdsa(key.toBytes(), digest32, signature);
     }
 
     /** Signs with the nonce of RFC 6979, so the same key and digest give the same signature. */

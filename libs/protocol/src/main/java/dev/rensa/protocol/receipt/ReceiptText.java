@@ -6,6 +6,7 @@ import dev.rensa.protocol.asset.Day;
 import dev.rensa.protocol.block.BlockHeader;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.genesis.Genesis;
+import dev.rensa.protocol.joint.SignerKey;
 import dev.rensa.protocol.quorum.Validators;
 import dev.rensa.protocol.quorum.Vote;
 import dev.rensa.protocol.text.Printable;
@@ -110,15 +111,27 @@ public record ReceiptText(Receipt receipt, Genesis genesis) {
 
     private void addPayment(CoinTransaction payment, List<String> lines) {
         lines.add(row("amount", payment.amount().toCoins() + " " + Printable.line(genesis.coinSymbol())));
-        lines.add(row("from", address(payment.sender())));
+        addSender(payment, lines);
         lines.add(row("to", address(payment.recipient())));
         if (!payment.memo().isEmpty()) {
             lines.add(row("memo", Printable.quoted(payment.memo())));
         }
     }
 
-    private void addOperations(AssetTransaction transaction, List<String> lines) {
+    private void addSender(Transaction transaction, List<String> lines) {
         lines.add(row("from", address(transaction.sender())));
+        transaction.joint().ifPresent(joint -> {
+            List<SignerKey> keys = joint.policy().keys();
+            lines.add(row(
+                    "  policy", "joint account, " + joint.policy().required() + " of " + keys.size() + " must sign"));
+            for (SignerKey key : keys) {
+                lines.add(row("  signer", key + (joint.signers().contains(key) ? " signed" : " did not sign")));
+            }
+        });
+    }
+
+    private void addOperations(AssetTransaction transaction, List<String> lines) {
+        addSender(transaction, lines);
         for (AssetDefinition asset : receipt.definitions()) {
             lines.add(row(
                     "asset",

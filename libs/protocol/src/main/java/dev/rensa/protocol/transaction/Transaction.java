@@ -187,11 +187,11 @@ public abstract sealed class Transaction permits CoinTransaction, AssetTransacti
         return isSignedFor(network, Schnorr::verify);
     }
 
-    /** R-T8: checks a single signature with the given verifier, or those of a joint account. */
+    /** R-T8: checks the signature, or those of a joint account, with the given verifier. */
     public final boolean isSignedFor(BlockHash network, SignatureVerifier verifier) {
         return joint == null
                 ? verifier.verify(sender(), signedMessage(network), signature())
-                : joint.areValidFor(signedMessage(network));
+                : joint.areValidFor(signedMessage(network), verifier);
     }
 
     /** The 32 bytes that its signature covers. */

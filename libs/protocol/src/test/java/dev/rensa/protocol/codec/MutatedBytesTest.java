@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.fail;
 
 import dev.rensa.protocol.AssetVectors;
+import dev.rensa.protocol.JointVectors;
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.block.BlockHeader;
 import dev.rensa.protocol.crypto.BlockHash;
@@ -12,9 +13,11 @@ import dev.rensa.protocol.crypto.Hash;
 import dev.rensa.protocol.crypto.PrivateKey;
 import dev.rensa.protocol.genesis.DevelopmentGenesis;
 import dev.rensa.protocol.genesis.Genesis;
+import dev.rensa.protocol.joint.JointSignatures;
 import dev.rensa.protocol.money.Amount;
 import dev.rensa.protocol.receipt.InvalidReceiptException;
 import dev.rensa.protocol.transaction.AssetTransaction;
+import dev.rensa.protocol.transaction.CoinTransaction;
 import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.protocol.transaction.TransferBody;
 import java.util.Arrays;
@@ -65,6 +68,24 @@ class MutatedBytesTest {
                 read -> read instanceof AssetTransaction assets
                         ? assets.body().withSignature(read.signature()).toBytes()
                         : read.toBytes());
+
+        assertThat(refused).as("seed %d", seed).isPositive();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"payment", "issue"})
+    void shouldRefuseMutatedJointTransactionsOrReadThemExactly(String name) throws InvalidReceiptException {
+        int refused = mutate(JointVectors.receipt(name).transaction().toBytes(), Transaction::decode, read -> {
+            JointSignatures joint = read.joint().orElse(null);
+            return joint == null
+                    ? read.toBytes()
+                    : switch (read) {
+                        case CoinTransaction coins ->
+                            coins.body().withSignatures(joint).toBytes();
+                        case AssetTransaction assets ->
+                            assets.body().withSignatures(joint).toBytes();
+                    };
+        });
 
         assertThat(refused).as("seed %d", seed).isPositive();
     }

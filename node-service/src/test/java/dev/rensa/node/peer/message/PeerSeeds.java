@@ -1,10 +1,13 @@
 package dev.rensa.node.peer.message;
 
+import dev.rensa.node.fuzz.JointSamples;
 import dev.rensa.node.peer.MessageSamples;
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.codec.ByteWriter;
+import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.Hash;
 import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.protocol.transaction.AssetBody;
 import dev.rensa.protocol.work.Work;
 import java.math.BigInteger;
 import java.util.ArrayList;
@@ -18,7 +21,11 @@ public final class PeerSeeds {
     public static List<byte[]> transactions() {
         return List.of(
                 MessageSamples.transaction(0, "").toBytes(),
-                MessageSamples.transaction(7, "連鎖").toBytes());
+                MessageSamples.transaction(7, "連鎖").toBytes(),
+                JointSamples.sign(JointSamples.payment(BlockHash.ZERO, 0, PublicKey.ZERO), BlockHash.ZERO, 0)
+                        .toBytes(),
+                JointSamples.sign(AssetBody.of(0, JointSamples.ACCOUNT, 0, List.of()), BlockHash.ZERO, 1)
+                        .toBytes());
     }
 
     public static List<byte[]> headers() {

@@ -54,6 +54,7 @@ public final class FinalityBench {
     private final Plan plan;
     private final DefaultNetwork network;
     private final RoundSigner signer;
+    private final RoundSigner jointSigner;
     private final List<List<List<byte[]>>> fullRounds;
     private final List<List<byte[]>> steadyWarmUp;
     private final List<List<byte[]>> steadyRound;
@@ -64,11 +65,15 @@ public final class FinalityBench {
         this.validators = validators;
         this.plan = plan;
         List<FundedAccount> senders = RoundSigner.newSenders();
+        List<FundedAccount> joint = RoundSigner.newJointSenders();
+        List<FundedAccount> all =
+                Stream.concat(senders.stream(), joint.stream()).toList();
         String[] options = plan.spacingMillis().stream()
                 .map(millis -> "--interval=" + millis)
                 .toArray(String[]::new);
-        this.network = new DefaultNetwork(directory, validators, senders, Map.of(), options);
+        this.network = new DefaultNetwork(directory, validators, all, Map.of(), options);
         this.signer = new RoundSigner(senders, network.genesis().networkHash());
+        this.jointSigner = new RoundSigner(joint, network.genesis().networkHash());
         this.fullRounds = signRounds(() -> signer.transfers(plan.round(), TRANSFERS_PER_REQUEST));
         // Small blocks and messages take other paths than the full load, so they get their own warm-up.
         this.steadyWarmUp = signSteadyLoad();
@@ -96,6 +101,7 @@ public final class FinalityBench {
             try (FinalChain chain = new RensaChain(network.network())) {
                 FinalityDriver driver = new FinalityDriver(chain, validators);
                 Result coins = measureCoins("Rensa", driver);
+                measureJoint(driver);
                 measureAssets(driver, coins.perSecond());
                 if (validators >= FAULT_TOLERANT) {
                     measureWithOneDown(driver);
@@ -115,6 +121,29 @@ public final class FinalityBench {
         double perSecond = measureRate(what, "transfers/s", driver, fullRounds, 1);
         driver.atSteadyRate(steadyWarmUp, STEADY_STEP);
         return new Result(perSecond, measureLatency(name, driver, steadyRound));
+    }
+
+    /** Joint and ordinary rounds take turns, because the machine's speed varies. */
+    private void measureJoint(FinalityDriver driver) {
+        record Pair(double joint, double ordinary) {}
+        driver.atFullLoad(jointSigner.transfers(plan.round(), TRANSFERS_PER_REQUEST));
+        Rounds<Pair> pairs = new Rounds<>(Stream.generate(() -> new Pair(
+                        driver.atFullLoad(jointSigner.transfers(plan.round(), TRANSFERS_PER_REQUEST))
+                                .perSecond(),
+                        driver.atFullLoad(signer.transfers(plan.round(), TRANSFERS_PER_REQUEST))
+                                .perSecond()))
+                .limit(MEASURED_ROUNDS)
+                .toList());
+        driver.verify();
+        String what = "final payments of 2 of 3, " + validators + " validators";
+        report.add(Figure.of("q", what, pairs.median(Pair::joint), "transfers/s", "rounds " + pairs.text(Pair::joint)));
+        double ratio = pairs.median(pair -> pair.joint() / pair.ordinary());
+        report.add(Figure.of(
+                "q",
+                "payments of 2 of 3 ÷ ordinary ones",
+                ratio,
+                "×",
+                "ordinary rounds " + pairs.text(Pair::ordinary)));
     }
 
     private void measureAssets(FinalityDriver driver, double transfersPerSecond) {

@@ -1,17 +1,28 @@
 package dev.rensa.network.fault;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rensa.network.cluster.Await;
 import dev.rensa.network.cluster.FundedAccount;
 import dev.rensa.network.cluster.LocalNetwork;
 import dev.rensa.network.cluster.LocalNode;
+import dev.rensa.network.cluster.NodeProbe;
 import dev.rensa.network.cluster.TestGenesis;
 import dev.rensa.network.released.ReleasedCheckout;
 import dev.rensa.protocol.address.Address;
+import dev.rensa.protocol.api.JointView;
 import dev.rensa.protocol.api.PeersView.PeerView;
 import dev.rensa.protocol.block.Block;
+import dev.rensa.protocol.block.RulesVersion;
+import dev.rensa.protocol.crypto.BlockHash;
+import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.genesis.Genesis;
+import dev.rensa.protocol.money.Amount;
+import dev.rensa.protocol.receipt.InvalidReceiptException;
+import dev.rensa.protocol.receipt.Receipt;
+import dev.rensa.protocol.transaction.Transaction;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashSet;
@@ -21,7 +32,9 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -38,6 +51,7 @@ class MixedReleasesIT {
 
     private final List<FundedAccount> accounts =
             IntStream.range(0, 8).mapToObj(FundedAccount::new).toList();
+    private final FundedAccount founder = new FundedAccount(-1);
     private final Set<String> upgraded = new HashSet<>();
     private final Set<String> directionsOfMixedLinks = new HashSet<>();
     private Path released;
@@ -55,13 +69,7 @@ class MixedReleasesIT {
     })
     void shouldFormOneNetworkAtEveryStepOfAnUpgradeAndARollback(
             String property, int rules, boolean encrypts, @TempDir Path directory) {
-        released = ReleasedCheckout.namedBy(property, "./rensa test upgrade");
-        releaseEncrypts = encrypts;
-        genesis = TestGenesis.ofValidators("mixed", VALIDATORS, 100, Block.MAX_TRANSACTION_BYTES / 8, accounts, rules);
-        Map<String, String> settings =
-                Map.of("rensa.discovery.interval", "1s", "rensa.discovery.exchange-enabled", "false");
-        network = LocalNetwork.ofValidators(directory, VALIDATORS, VALIDATORS, genesis, settings);
-        load = new TransferLoad(network, genesis, accounts);
+        prepare(property, rules, encrypts, directory);
         try (var _ = network;
                 var _ = load) {
             List<LocalNode> nodes = network.nodes();
@@ -80,6 +88,65 @@ class MixedReleasesIT {
                             assertThat(node.client().validators().evidence()).isEmpty());
             System.out.println(load.accepted() + " payments were made during the upgrade");
         }
+    }
+
+    @Test
+    void shouldMakeAJointPaymentOnceANetworkOf07IsUpgradedAndArmed(@TempDir Path directory)
+            throws InvalidReceiptException {
+        prepare("released.voting.checkout", RulesVersion.REFUNDS, true, directory);
+        FundedAccount treasury = FundedAccount.joint(0, 2, 3);
+        PublicKey payee = new FundedAccount(-2).publicKey();
+        BlockHash hash = genesis.networkHash();
+        Transaction payment = treasury.transfer(hash, payee, Amount.ofCoins(2), Amount.ZERO);
+        try (var _ = network;
+                var _ = load) {
+            List<LocalNode> nodes = network.nodes();
+            NodeProbe first = nodes.getFirst().client();
+            startTheRelease(nodes);
+            first.submit(List.of(founder.transfer(hash, treasury.publicKey(), Amount.ofCoins(5), Amount.ZERO)));
+
+            replace(nodes.getFirst(), true);
+            assertThat(first.submit(List.of(payment)).rejections())
+                    .extracting("code")
+                    .containsExactly("unknown-version");
+            assertThatThrownBy(() -> first.arm(RulesVersion.JOINT, false)).hasMessageContaining("unsafe-change");
+            nodes.subList(1, VALIDATORS).forEach(node -> replace(node, true));
+            nodes.forEach(node -> node.client().arm(RulesVersion.JOINT, false));
+            await(
+                    "all have rules 4",
+                    () -> nodes.stream()
+                            .allMatch(node -> node.client().status().ledger().rules() == RulesVersion.JOINT));
+
+            assertThat(first.submit(List.of(payment)).rejections()).isEmpty();
+            String address = new Address(genesis.addressPrefix(), payee).toString();
+            await(
+                    "the payee has two coins",
+                    () -> nodes.stream()
+                            .allMatch(node -> node.client().account(address).balance()
+                                    == Amount.ofCoins(2).mon()));
+            awaitNewPayment();
+            load.stop();
+            nodes.forEach(load::assertAllMined);
+            network.awaitAgreement();
+            String receipt =
+                    new String(nodes.getLast().client().receipt(payment.id().toHex()), StandardCharsets.UTF_8);
+            assertThat(Receipt.parse(receipt).verify(genesis).version()).isEqualTo(RulesVersion.JOINT);
+            assertThat(first.transaction(payment.id().toHex()).orElseThrow().joint())
+                    .isEqualTo(JointView.of(payment.joint().orElseThrow()));
+            System.out.println(load.accepted() + " payments were made during the upgrade and the switch");
+        }
+    }
+
+    private void prepare(String property, int rules, boolean encrypts, Path directory) {
+        released = ReleasedCheckout.namedBy(property, "./rensa test upgrade");
+        releaseEncrypts = encrypts;
+        List<FundedAccount> funded =
+                Stream.concat(accounts.stream(), Stream.of(founder)).toList();
+        genesis = TestGenesis.ofValidators("mixed", VALIDATORS, 100, Block.MAX_TRANSACTION_BYTES / 8, funded, rules);
+        Map<String, String> settings =
+                Map.of("rensa.discovery.interval", "1s", "rensa.discovery.exchange-enabled", "false");
+        network = LocalNetwork.ofValidators(directory, VALIDATORS, VALIDATORS, genesis, settings);
+        load = new TransferLoad(network, genesis, accounts);
     }
 
     /** Each node dials only those before it, so that older nodes are both dialers and listeners. */

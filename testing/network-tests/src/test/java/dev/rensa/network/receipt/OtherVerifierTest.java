@@ -108,9 +108,34 @@ class OtherVerifierTest {
         assertThat(answer.output()).as(name).startsWith(valid ? "valid: " : "invalid: ");
     }
 
+    @ParameterizedTest
+    @CsvFileSource(files = "../../libs/protocol/src/test/resources/vectors/joint/verdicts.csv", numLinesToSkip = 1)
+    void shouldAgreeWithTheOtherVerifiersOnJointAccounts(String name, boolean valid) throws IOException {
+        PythonVerifier.Answer answer =
+                PythonVerifier.in(directory, vector("joint/genesis")).verify(vector("joint/" + name));
+
+        assertThat(answer.output()).as(name).startsWith(valid ? "valid: " : "invalid: ");
+    }
+
+    @Test
+    void shouldNameTheSignersOfAJointStatement() throws IOException {
+        assertThat(PythonVerifier.in(directory, vector("joint/genesis"))
+                        .verify(vector("joint/statement"))
+                        .output())
+                .contains(
+                        "joint account, 2 of 3 must sign",
+                        "0ad40599 signed",
+                        "5eff73f7 did not sign",
+                        "closing 200 POINT");
+    }
+
     private static String sample(String name) throws IOException {
-        return Files.readString(Path.of(
-                System.getProperty("rensa.root"), "libs/protocol/src/test/resources/vectors/assets", name + ".json"));
+        return vector("assets/" + name);
+    }
+
+    private static String vector(String name) throws IOException {
+        return Files.readString(
+                Path.of(System.getProperty("rensa.root"), "libs/protocol/src/test/resources/vectors", name + ".json"));
     }
 
     private static String example(String name) throws IOException {
