@@ -1,5 +1,7 @@
 package dev.rensa.explorer.index;
 
+import java.util.HashSet;
+import java.util.Set;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.execution.Effect;
 import dev.rensa.protocol.state.AccountState;
@@ -64,6 +66,7 @@ final class AccountChanges {
      * because it is the difference of two balances.
      */
     void transfer(Transaction transaction) {
+        Set<PublicKey> recipients = new HashSet<>();
         for (Effect effect : Effect.of(transaction)) {
             long[] account = of(effect.account());
             account[BALANCE] += effect.changeMon();
@@ -74,7 +77,7 @@ final class AccountChanges {
                     add(account, FEES, debit.fee().mon());
                 }
                 case Effect.Credit credit -> {
-                    account[RECEIVED_COUNT]++;
+                    account[RECEIVED_COUNT] += recipients.add(credit.account()) ? 1 : 0;
                     add(account, RECEIVED, credit.amount().mon());
                 }
             }

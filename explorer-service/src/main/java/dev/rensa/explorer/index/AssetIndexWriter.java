@@ -1,5 +1,12 @@
 package dev.rensa.explorer.index;
 
+import java.util.ArrayList;
+import dev.rensa.protocol.asset.Day;
+import java.util.HexFormat;
+import dev.rensa.protocol.transaction.HoldOperation;
+import dev.rensa.protocol.transaction.HoldTerms;
+import dev.rensa.protocol.state.OpenHold;
+import dev.rensa.protocol.transaction.CoinTransaction;
 import dev.rensa.protocol.api.asset.OperationView;
 import dev.rensa.protocol.asset.AssetDefinition;
 import dev.rensa.protocol.asset.AssetId;
@@ -16,7 +23,6 @@ import dev.rensa.protocol.state.LotKey;
 import dev.rensa.protocol.state.StateEntry;
 import dev.rensa.protocol.transaction.AssetOperation;
 import dev.rensa.protocol.transaction.AssetTransaction;
-import dev.rensa.protocol.transaction.CoinTransaction;
 import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.service.database.Sql;
 import java.sql.SQLException;
@@ -27,14 +33,25 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.BiConsumer;
 import java.util.function.BinaryOperator;
 import java.util.stream.Stream;
 
-/** Keeps the tables of assets equal to the indexed blocks, within one write of the index. */
+/** Keeps the tables of assets and holds equal to the indexed blocks, within one write of the index. */
 final class AssetIndexWriter {
+
+    /** In place of a symbol in {@code asset_party}: an operation on a hold changes the account's coins. */
+    static final String COINS_MOVED = "+";
+
+    /** The hold only names coins. The lists of coins need not skip these rows, of which a stranger can make many. */
+    private static final String COINS_NAMED = "-";
+
+    private static final List<String> HOLD_TABLES = List.of("hold_transaction", "open_hold");
 
     private static final List<String> TABLES = List.of(
             "asset_cursor",
+            "hold_transaction",
+            "open_hold",
             "asset_party",
             "asset_transaction",
             "operation_memo",
@@ -45,7 +62,8 @@ final class AssetIndexWriter {
 
     private final Sql sql;
     private final LotWriter lots;
-    private final Map<AssetId, Optional<String>> symbols = new HashMap<>();
+    private final HoldWriter holds;
+    private final Map<AssetId, Optional<AssetDefinition>> definitions = new HashMap<>();
 
     private record Party(PublicKey account, String symbol, long place, PublicKey other, String memo, boolean moves) {
 
@@ -64,11 +82,12 @@ final class AssetIndexWriter {
 
     /** What one block adds. The changes of lots are grouped by symbol. */
     private record BlockRows(
-            Map<String, Map<LotKey, Long>> changes, Set<Party> parties, Set<Named> assets, Set<Named> memos) {}
+            Map<String, Map<LotKey, Long>> changes, Set<Party> parties, Set<Named> assets, Set<Named> memos, Set<Named> holds, List<HoldOperation> holdOperations) {}
 
     AssetIndexWriter(Sql sql) {
         this.sql = sql;
         this.lots = new LotWriter(sql);
+        this.holds = new HoldWriter(sql);
     }
 
     /** Empties the tables, and enters what the genesis has. */
@@ -79,17 +98,17 @@ final class AssetIndexWriter {
                 define(asset.definition(), 0);
             }
         }
-        addLots(0, genesis.assetEntries());
+        addState(0, genesis.assetEntries());
         endAt(block0);
     }
 
-    /** Empties the tables, and enters a checkpoint's block. {@link #addLots} and {@link #endAt} must follow. */
-    void beginAt(Block first, List<AssetDefinition> definitions) throws SQLException {
+    /** Empties the tables, and enters a checkpoint's block. {@link #addState} and {@link #endAt} must follow. */
+    void beginAt(Block first, List<AssetDefinition> assets) throws SQLException {
         clear();
-        for (AssetDefinition definition : definitions) {
+        for (AssetDefinition definition : assets) {
             define(definition, IndexedAsset.UNKNOWN_HEIGHT);
         }
-        write(rowsOf(first.height(), first.transactions()), Sql::insert);
+        write(rowsOf(first), Sql::insert);
     }
 
     private void clear() throws SQLException {
@@ -99,19 +118,20 @@ final class AssetIndexWriter {
         }
     }
 
-    /** Enters the lots among some entries of the first state. */
-    void addLots(long height, List<? extends StateEntry> entries) throws SQLException {
+    /** Enters the lots and holds among some entries of the first state. */
+    void addState(long height, List<? extends StateEntry> entries) throws SQLException {
         Map<String, Map<LotKey, Long>> held = new HashMap<>();
         for (StateEntry entry : entries) {
             if (entry instanceof Lot(LotKey lot, long amount)) {
-                symbolOf(lot.asset())
-                        .ifPresent(symbol -> held.computeIfAbsent(symbol, _ -> new HashMap<>())
+                definitionOf(lot.asset())
+                        .ifPresent(asset -> held.computeIfAbsent(asset.symbol(), _ -> new HashMap<>())
                                 .put(lot, amount));
             }
         }
         for (Map.Entry<String, Map<LotKey, Long>> asset : held.entrySet()) {
             lots.add(asset.getKey(), height, asset.getValue());
         }
+        holds.open(entries.stream().filter(OpenHold.class::isInstance).map(it -> ((OpenHold) it).terms()).toList());
     }
 
     /**
@@ -127,10 +147,25 @@ final class AssetIndexWriter {
         }
     }
 
+    /** A version without holds leaves their tables filled when it begins the index again, and stops before rules 4. */
+    private void forgetHoldsOfFormerIndex(long tipHeight) throws SQLException {
+        boolean isBeforeHolds = sql.first("SELECT header FROM block WHERE height = ?", row -> BlockHeader.decode(row.getBytes(1)), tipHeight)
+                .filter(tip -> tip.version() < RulesVersion.HOLDS)
+                .isPresent();
+        if (isBeforeHolds) {
+            for (String table : HOLD_TABLES) {
+                sql.execute("DELETE FROM " + table);
+            }
+        }
+    }
+
     void append(List<Block> blocks) throws SQLException {
+        if (blocks.getLast().header().version() >= RulesVersion.HOLDS) {
+            forgetHoldsOfFormerIndex(blocks.getFirst().height() - 1);
+        }
         for (Block block : blocks) {
             if (hasAssets(block.header())) {
-                add(block.height(), block.transactions());
+                add(block);
             }
         }
         endAt(blocks.getLast().header());
@@ -147,7 +182,7 @@ final class AssetIndexWriter {
                 row -> remove(row.getLong(1)),
                 keepHeight);
         sql.update("DELETE FROM asset WHERE height > ?", keepHeight);
-        symbols.clear();
+        definitions.clear();
     }
 
     private static boolean hasAssets(BlockHeader header) {
@@ -163,25 +198,29 @@ final class AssetIndexWriter {
         }
     }
 
-    private void add(long height, List<Transaction> transactions) throws SQLException {
-        for (Transaction transaction : transactions) {
+    private void add(Block block) throws SQLException {
+        long height = block.height();
+        for (Transaction transaction : block.transactions()) {
             for (AssetOperation operation : operationsOf(transaction)) {
                 if (operation instanceof AssetOperation.Define define) {
                     define(define.definition(), height);
                 }
             }
         }
-        BlockRows rows = rowsOf(height, transactions);
+        BlockRows rows = rowsOf(block);
         for (Map.Entry<String, Map<LotKey, Long>> asset : rows.changes().entrySet()) {
             lots.add(asset.getKey(), height, asset.getValue());
         }
+        holds.add(rows.holdOperations());
         write(rows, Sql::insert);
     }
 
     private void remove(long height) throws SQLException {
-        for (var asset : deleteRows(height).changes().entrySet()) {
+        BlockRows rows = deleteRows(height);
+        for (var asset : rows.changes().entrySet()) {
             lots.remove(asset.getKey(), height, asset.getValue());
         }
+        holds.remove(rows.holdOperations());
     }
 
     /** Deletes what only an old block needs. Its transactions must still be stored. */
@@ -194,6 +233,7 @@ final class AssetIndexWriter {
     private BlockRows deleteRows(long height) throws SQLException {
         BlockRows rows = rowsOf(
                 height,
+                sql.number("SELECT timestamp_millis FROM block WHERE height = ?", height),
                 sql.query(
                         "SELECT raw FROM transfer WHERE place >= ? AND place < ? ORDER BY place",
                         row -> Transaction.decode(row.getBytes(1)),
@@ -203,10 +243,14 @@ final class AssetIndexWriter {
         return rows;
     }
 
-    private BlockRows rowsOf(long height, List<Transaction> transactions) throws SQLException {
+    private BlockRows rowsOf(Block block) throws SQLException {
+        return rowsOf(block.height(), block.header().timestampMillis(), block.transactions());
+    }
+
+    private BlockRows rowsOf(long height, long timeMillis, List<Transaction> transactions) throws SQLException {
         // The sets are sorted, because a sender can choose memos whose hash codes collide.
         BlockRows rows = new BlockRows(
-                new HashMap<>(), new TreeSet<>(Party.ORDER), new TreeSet<>(Named.ORDER), new TreeSet<>(Named.ORDER));
+                new HashMap<>(), new TreeSet<>(Party.ORDER), new TreeSet<>(Named.ORDER), new TreeSet<>(Named.ORDER), new TreeSet<>(Named.ORDER), new ArrayList<>());
         for (int position = 0; position < transactions.size(); position++) {
             PublicKey sender = transactions.get(position).sender();
             long place = Place.of(height, position);
@@ -217,14 +261,12 @@ final class AssetIndexWriter {
                 rows.memos().add(new Named(coins.memo(), place));
             }
             for (AssetOperation operation : operationsOf(transactions.get(position))) {
-                symbolOf(operation.asset()).ifPresent(symbol -> {
-                    LotChange.of(operation, sender)
-                            .forEach(it -> rows.changes()
-                                    .computeIfAbsent(symbol, _ -> new HashMap<>())
-                                    .merge(it.lot(), it.change(), Long::sum));
-                    rows.parties().addAll(parties(operation, sender, symbol, place));
-                    rows.assets().add(new Named(symbol, place));
-                });
+                for (AssetId id : operation.assets()) {
+                    definitionOf(id).ifPresent(asset -> addAsset(rows, asset, operation, sender, place, timeMillis));
+                }
+                if (operation instanceof HoldOperation hold) {
+                    addHold(rows, hold, sender, place);
+                }
                 if (!operation.memo().isEmpty()) {
                     rows.memos().add(new Named(operation.memo(), place));
                 }
@@ -257,31 +299,62 @@ final class AssetIndexWriter {
                 statement.apply("operation_memo", "memo, place"),
                 rows.memos(),
                 it -> Sql.values(Rows.utf8(it.name()), it.place()));
+        sql.batch(
+                statement.apply("hold_transaction", "id, place"),
+                rows.holds(),
+                it -> Sql.values(HexFormat.of().parseHex(it.name()), it.place()));
     }
 
-    private static List<Party> parties(AssetOperation operation, PublicKey sender, String symbol, long place) {
-        List<PublicKey> accounts = Stream.of(
-                        Optional.of(sender),
-                        OperationView.holderOf(operation),
-                        OperationView.recipientOf(operation),
-                        OperationView.shopOf(operation))
-                .flatMap(Optional::stream)
-                .distinct()
+    private static void addAsset(
+            BlockRows rows, AssetDefinition asset, AssetOperation operation, PublicKey sender, long place, long timeMillis) {
+        AssetId id = asset.id();
+        List<LotChange> changes = LotChange.of(operation, sender).stream()
+                .filter(it -> it.lot().asset().equals(id))
                 .toList();
-        List<PublicKey> holders =
-                LotChange.of(operation, sender).stream().map(LotChange::holder).toList();
-        return accounts.stream()
-                .flatMap(account -> accounts.stream()
-                        .filter(other -> accounts.size() == 1 || !other.equals(account))
-                        .map(other ->
-                                new Party(account, symbol, place, other, operation.memo(), holders.contains(account))))
-                .toList();
+        // What a late hold returns to an expired lot is left out, so that the lot still says what expired on its day.
+        Day today = asset.dayAt(timeMillis);
+        changes.stream()
+                .filter(it -> !(operation instanceof HoldOperation && it.lot().lastDay().isBefore(today)))
+                .forEach(it -> rows.changes()
+                        .computeIfAbsent(asset.symbol(), _ -> new HashMap<>())
+                        .merge(it.lot(), it.change(), Long::sum));
+        List<PublicKey> holders = changes.stream().map(LotChange::holder).toList();
+        forEachPair(operation, sender, (account, other) -> rows.parties()
+                .add(new Party(account, asset.symbol(), place, other, operation.memo(), holders.contains(account))));
+        rows.assets().add(new Named(asset.symbol(), place));
+    }
+
+    private static void addHold(BlockRows rows, HoldOperation hold, PublicKey sender, long place) {
+        HoldTerms terms = hold.terms();
+        rows.holdOperations().add(hold);
+        rows.holds().add(new Named(terms.id().toHex(), place));
+        if (terms.held().isCoins() || (terms.hasPrice() && terms.price().isCoins())) {
+            forEachPair(hold, sender, (account, other) -> {
+                boolean moves = hold.changes().stream().anyMatch(it -> it.leg().isCoins() && it.account().equals(account));
+                rows.parties().add(new Party(account, moves ? COINS_MOVED : COINS_NAMED, place, other, hold.memo(), moves));
+            });
+        }
+    }
+
+    /** Each account that takes part in an operation with each other one, or with itself if it is alone. */
+    private static void forEachPair(AssetOperation operation, PublicKey sender, BiConsumer<PublicKey, PublicKey> action) {
+        Stream<PublicKey> named = operation instanceof HoldOperation hold
+                ? Stream.of(hold.terms().payer(), hold.terms().payee())
+                : Stream.of(
+                                OperationView.holderOf(operation),
+                                OperationView.recipientOf(operation),
+                                OperationView.shopOf(operation))
+                        .flatMap(Optional::stream);
+        List<PublicKey> accounts = Stream.concat(Stream.of(sender), named).distinct().toList();
+        accounts.forEach(account -> accounts.stream()
+                .filter(other -> accounts.size() == 1 || !other.equals(account))
+                .forEach(other -> action.accept(account, other)));
     }
 
     /** The explorer does not validate blocks. A symbol that a node defines twice must not stop the index. */
     private void define(AssetDefinition definition, long height) throws SQLException {
         AssetId id = definition.id();
-        symbols.remove(id);
+        definitions.remove(id);
         sql.update(
                 "INSERT INTO asset (symbol, id, definition, height, holders, today, today_end_millis)"
                         + " VALUES (?, ?, ?, ?, 0, 0, 0) ON CONFLICT DO NOTHING",
@@ -291,10 +364,10 @@ final class AssetIndexWriter {
                 height);
     }
 
-    private Optional<String> symbolOf(AssetId id) throws SQLException {
-        if (!symbols.containsKey(id)) {
-            symbols.put(id, sql.first("SELECT symbol FROM asset WHERE id = ?", row -> row.getString(1), id.toBytes()));
+    private Optional<AssetDefinition> definitionOf(AssetId id) throws SQLException {
+        if (!definitions.containsKey(id)) {
+            definitions.put(id, sql.first("SELECT definition FROM asset WHERE id = ?", row -> AssetDefinition.decode(row.getBytes(1)), id.toBytes()));
         }
-        return symbols.getOrDefault(id, Optional.empty());
+        return definitions.getOrDefault(id, Optional.empty());
     }
 }

@@ -66,6 +66,14 @@ public final class AssetLookups {
                 limit);
     }
 
+    /** The amount in open holds, without expired lots. It is outstanding, but in no holder's lots. */
+    public long inHolds(AssetId id) {
+        return database.number(
+                "SELECT SUM(amount) FROM open_hold WHERE asset = ? AND last_day >= (SELECT today FROM asset WHERE id = ?)",
+                id.toBytes(),
+                id.toBytes());
+    }
+
     /** Transactions with operations on an asset, newest first, before a place of {@link AccountHistory}. */
     public AccountHistory.Page transactions(String symbol, long before, int limit) {
         List<IndexedTransaction> found = database.query(

@@ -69,6 +69,11 @@ public final class ChainQueries {
                 read.network().toBytes()));
     }
 
+    /** Empty before the first network. */
+    public Optional<String> coinSymbol() {
+        return genesis().map(it -> it.genesis().coinSymbol());
+    }
+
     /** A genesis may name a million allocations; it is read again only when the network is another one. */
     private Optional<StoredGenesis> genesis() {
         Optional<BlockHash> network =

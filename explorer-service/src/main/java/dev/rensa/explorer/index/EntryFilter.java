@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Selects entries of an account.
  *
- * @param coins whether to list what it sent, the coins that it received, and its rewards
+ * @param coins whether to list what it sent, the coins that it received, also from holds, and its rewards
  * @param assets whether to list the transactions whose operations name it
  * @param symbol of the only asset; null for all
  * @param memo the whole memo of a transfer or an operation, with or without the marks of a sale

@@ -92,6 +92,7 @@ final class EntryQuery {
     private void addSources(String operationCondition) {
         if (filter.coins()) {
             addCoins(filter.memo(), filter.counterparty());
+            addOperations("", AssetIndexWriter.COINS_MOVED, filter.memo(), filter.counterparty());
         }
         if (filter.assets()) {
             addOperations(operationCondition, filter.symbol(), filter.memo(), filter.counterparty());

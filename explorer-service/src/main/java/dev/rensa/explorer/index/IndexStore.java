@@ -136,7 +136,7 @@ public final class IndexStore {
             assets.beginAt(first.block(), definitions);
             state.read(page -> {
                 AccountChanges.opening(page).add(sql);
-                assets.addLots(state.height(), page);
+                assets.addState(state.height(), page);
             });
             assets.endAt(first.block().header());
             insertBlocks(sql, List.of(first));

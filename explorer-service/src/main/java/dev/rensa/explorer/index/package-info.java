@@ -11,6 +11,9 @@
 /// **Lots follow from operations alone**, so the index keeps them without executing anything. It takes expired lots
 /// out of each holder's sum with the first block of a day. Totals and statements of assets stay with the nodes.
 ///
+/// **Holds follow from operations too.** A held amount is in no balance and no lot. The index keeps the open holds, so
+/// it knows one whose beginning is pruned. Coins that a hold moves are found through `asset_party`, like assets.
+///
 /// **One transaction contains a whole step of the index**: removed blocks, added blocks and the new position.
 /// After a kill the index is consistent, only shorter.
 ///

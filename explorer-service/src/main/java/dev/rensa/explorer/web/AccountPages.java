@@ -2,6 +2,7 @@ package dev.rensa.explorer.web;
 
 import static dev.rensa.explorer.web.PageQueryFilter.filled;
 
+import dev.rensa.explorer.api.query.HoldReader;
 import dev.rensa.explorer.api.query.AccountReader;
 import dev.rensa.explorer.api.query.AccountStatements;
 import dev.rensa.explorer.api.query.AssetReader;
@@ -35,24 +36,27 @@ public class AccountPages {
     private static final int BALANCES = 120;
 
     private static final int STATEMENT_ROWS = 200;
+    private static final int HOLDS = 5;
 
     private final PageRenderer desk;
     private final ChainReader chain;
     private final AccountReader accounts;
     private final AssetReader assets;
     private final AccountStatements statements;
+    private final HoldReader holds;
 
     AccountPages(
             PageRenderer desk,
             ChainReader chain,
             AccountReader accounts,
             AssetReader assets,
-            AccountStatements statements) {
+            AccountStatements statements, HoldReader holds) {
         this.desk = desk;
         this.chain = chain;
         this.accounts = accounts;
         this.assets = assets;
         this.statements = statements;
+        this.holds = holds;
     }
 
     @GET
@@ -86,6 +90,8 @@ public class AccountPages {
                         accounts.history(address, listed, after),
                         after != null,
                         held(address),
+ holds.of(address, "outgoing", null, HOLDS),
+ holds.of(address, "incoming", null, HOLDS),
                         symbols(address, choice),
                         choice,
                         reader.ages()));

@@ -1,5 +1,8 @@
 package dev.rensa.explorer.web;
 
+import dev.rensa.explorer.api.view.AccountHistoryInfo;
+import dev.rensa.explorer.api.view.HoldInfo;
+import java.util.Optional;
 import dev.rensa.explorer.api.view.AccountInfo;
 import dev.rensa.explorer.api.view.AccountStatementInfo.StatementRowInfo;
 import dev.rensa.explorer.api.view.OperationInfo;
@@ -114,6 +117,36 @@ final class AssetFormats {
         return Objects.requireNonNullElseGet(operation.symbol(), () -> Formats.shortened(operation.asset()));
     }
 
+    static String assetName(HoldInfo.LegInfo leg) {
+        return Objects.requireNonNullElseGet(leg.symbol(), () -> Formats.shortened(Objects.toString(leg.asset(), "")));
+    }
+
+    /** The amount of a leg for people. */
+    static String written(HoldInfo.LegInfo leg) {
+        return units(leg.amount(), Objects.requireNonNullElse(leg.decimals(), 0));
+    }
+
+    /** What an operation on a hold reserves, takes or releases; null for other operations. */
+    static HoldInfo.@Nullable LegInfo moved(OperationInfo operation) {
+        HoldInfo.HoldTermsInfo hold = operation.hold();
+        return hold == null ? null : hold.held().withAmount(Objects.requireNonNullElse(operation.taken(), hold.held().amount()));
+    }
+
+    /** What a take leaves to the payer; null if that is nothing. */
+    static HoldInfo.@Nullable LegInfo rest(OperationInfo operation) {
+        HoldInfo.HoldTermsInfo hold = operation.hold();
+        Long taken = operation.taken();
+        return hold == null || taken == null || taken == hold.held().amount()
+                ? null
+                : hold.held().withAmount(hold.held().amount() - taken);
+    }
+
+    /** Whether an entry changes the account's coins by more than its fee. */
+    static boolean movesCoinsOf(AccountHistoryInfo.EntryInfo entry, String address) {
+        TransactionInfo transaction = entry.transaction();
+        return entry.change() != (transaction != null && transaction.sender().equals(address) ? -transaction.fee() : 0);
+    }
+
     static OperationLabel label(OperationInfo operation) {
         return OperationLabel.of(operation.kind(), operation.memo());
     }
@@ -142,6 +175,7 @@ final class AssetFormats {
     }
 
     static OperationDigest digestOf(TransactionInfo transaction, String asset) {
-        return OperationDigest.of(transaction, it -> it.asset().equals(asset));
+        return OperationDigest.of(transaction, it -> it.asset().equals(asset)
+                || Optional.ofNullable(it.hold()).map(HoldInfo.HoldTermsInfo::price).filter(price -> asset.equals(price.asset())).isPresent());
     }
 }

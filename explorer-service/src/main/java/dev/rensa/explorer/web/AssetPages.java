@@ -1,5 +1,6 @@
 package dev.rensa.explorer.web;
 
+import java.util.Optional;
 import dev.rensa.explorer.api.query.AssetReader;
 import dev.rensa.explorer.api.view.AssetInfo;
 import dev.rensa.protocol.api.asset.StatementView;
@@ -60,10 +61,12 @@ public class AssetPages {
             StatementView statement =
                     assets.statement(asset.id(), month, PageQueryFilter.filled(from), PageQueryFilter.filled(to));
             String only = PageQueryFilter.filled(shop);
+            Optional<AssetInfo.HoldersInfo> holders = indexed ? Optional.of(assets.holders(asset.id(), HOLDERS)) : Optional.empty();
             return Pages.asset(
                     asset,
                     AssetSheet.of(assets.days(asset.id(), chartStart, null)),
-                    indexed ? assets.holders(asset.id(), HOLDERS).largest() : List.of(),
+                    holders.map(AssetInfo.HoldersInfo::largest).orElse(List.of()),
+ holders.map(AssetInfo.HoldersInfo::inHolds).orElse(0L),
                     statement,
                     only == null ? null : assets.shops(asset.id(), statement.from(), statement.to(), only, null, 1),
                     indexed

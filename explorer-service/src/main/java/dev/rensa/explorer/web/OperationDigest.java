@@ -1,5 +1,8 @@
 package dev.rensa.explorer.web;
 
+import java.util.Optional;
+import dev.rensa.explorer.api.view.HoldInfo.HoldTermsInfo;
+import dev.rensa.explorer.api.view.HoldInfo.LegInfo;
 import dev.rensa.explorer.api.view.OperationInfo;
 import dev.rensa.explorer.api.view.TransactionInfo;
 import dev.rensa.protocol.transaction.OperationLabel;
@@ -19,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param first the operation that the row describes; absent if there is none
  * @param more operations that differ from it in more than their lots
- * @param sums what the operations move, for at most two assets, and then what a refund takes back
+ * @param sums what the operations move, for at most two assets, and then the prices of holds and what a refund takes back
  */
 public record OperationDigest(@Nullable OperationInfo first, long more, List<Sum> sums, String memo) {
 
@@ -44,7 +47,7 @@ public record OperationDigest(@Nullable OperationInfo first, long more, List<Sum
         }
         // The row shows an amount beside this operation, so it must be the one that moves it.
         OperationInfo first =
-                shown.stream().filter(it -> it.amount() != null).findFirst().orElse(shown.getFirst());
+                shown.stream().filter(OperationDigest::hasAmount).findFirst().orElse(shown.getFirst());
         return new OperationDigest(
                 first,
                 shown.stream().filter(it -> !isAlike(it, first)).count(),
@@ -73,27 +76,44 @@ public record OperationDigest(@Nullable OperationInfo first, long more, List<Sum
                 && one.asset().equals(other.asset())
                 && Objects.equals(one.holder(), other.holder())
                 && Objects.equals(one.recipient(), other.recipient())
-                && Objects.equals(one.shop(), other.shop());
+                && Objects.equals(one.shop(), other.shop())
+ && Objects.equals(one.hold(), other.hold());
     }
 
     /** Only amounts of one kind are added: an issue and a redemption have no common sum. */
     private static List<Sum> sums(List<OperationInfo> operations) {
-        List<OperationInfo> movements =
-                operations.stream().filter(it -> it.amount() != null).toList();
-        Map<String, List<OperationInfo>> byAsset = movements.stream()
+        List<OperationInfo> movements = operations.stream().filter(OperationDigest::hasAmount).toList();
+        List<OperationInfo> alike = movements.stream()
                 .filter(it -> it.kind().equals(movements.getFirst().kind()))
-                .collect(Collectors.groupingBy(OperationInfo::asset, LinkedHashMap::new, Collectors.toList()));
-        return byAsset.values().stream()
-                .limit(MAX_SUMS)
-                .map(OperationDigest::sum)
+                .toList();
+        Stream<LegInfo> prices = alike.stream()
+                .filter(it -> !it.kind().equals("release"))
+                .flatMap(it -> Optional.ofNullable(it.hold()).map(HoldTermsInfo::price).stream());
+        return Stream.concat(
+                        byAsset(alike.stream().map(OperationDigest::amount)),
+                        byAsset(prices).map(sum -> new Sum("⇄ " + sum.amount(), sum.symbol())))
                 .toList();
     }
 
-    private static Sum sum(List<OperationInfo> ofOneAsset) {
-        OperationInfo any = ofOneAsset.getFirst();
-        BigInteger units = ofOneAsset.stream()
-                .map(it -> BigInteger.valueOf(Objects.requireNonNull(it.amount())))
-                .reduce(BigInteger.ZERO, BigInteger::add);
+    private static boolean hasAmount(OperationInfo operation) {
+        return operation.amount() != null || operation.hold() != null;
+    }
+
+    private static LegInfo amount(OperationInfo it) {
+        return Objects.requireNonNullElseGet(
+                AssetFormats.moved(it),
+                () -> new LegInfo(it.asset(), it.symbol(), it.decimals(), it.lastDay(), Objects.requireNonNull(it.amount()), it.quantity()));
+    }
+
+    private static Stream<Sum> byAsset(Stream<LegInfo> amounts) {
+        Map<String, List<LegInfo>> byAsset = amounts.collect(
+                Collectors.groupingBy(it -> Objects.toString(it.asset(), ""), LinkedHashMap::new, Collectors.toList()));
+        return byAsset.values().stream().limit(MAX_SUMS).map(OperationDigest::sum);
+    }
+
+    private static Sum sum(List<LegInfo> ofOneAsset) {
+        LegInfo any = ofOneAsset.getFirst();
+        BigInteger units = ofOneAsset.stream().map(it -> BigInteger.valueOf(it.amount())).reduce(BigInteger.ZERO, BigInteger::add);
         return new Sum(
                 Formats.decimal(units, Objects.requireNonNullElse(any.decimals(), 0)), AssetFormats.assetName(any));
     }

@@ -1,5 +1,6 @@
 package dev.rensa.explorer.web;
 
+import dev.rensa.explorer.api.view.HoldInfo;
 import dev.rensa.explorer.api.query.EntryChoice;
 import dev.rensa.explorer.api.view.AccountAssetsInfo;
 import dev.rensa.explorer.api.view.AccountHistoryInfo;
@@ -80,6 +81,8 @@ final class Pages {
             AccountHistoryInfo history,
             boolean paged,
             @Nullable AccountAssetsInfo held,
+ HoldInfo.AccountHoldsInfo outgoing,
+ HoldInfo.AccountHoldsInfo incoming,
             List<String> symbols,
             EntryChoice choice,
             Ages age);
@@ -87,12 +90,17 @@ final class Pages {
     static native TemplateInstance statement(
             AccountStatementInfo statement, List<String> symbols, EntryChoice choice, boolean paged);
 
+    static native TemplateInstance hold(HoldInfo hold, Ages age);
+
+    static native TemplateInstance holds(String address, String direction, HoldInfo.AccountHoldsInfo page);
+
     static native TemplateInstance assets(AssetInfo.AssetListInfo page, boolean paged);
 
     static native TemplateInstance asset(
             AssetInfo asset,
             AssetSheet sheet,
             List<AssetInfo.HolderInfo> holders,
+ long inHolds,
             StatementView statement,
             @Nullable ShopsPage asked,
             AssetInfo.AssetHistoryInfo history,

@@ -2,6 +2,9 @@ package dev.rensa.explorer.index;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rensa.protocol.transaction.HoldTerms;
+import dev.rensa.protocol.transaction.Leg;
+import dev.rensa.protocol.state.OpenHold;
 import dev.rensa.explorer.fixture.Cafe;
 import dev.rensa.explorer.fixture.FakeNode;
 import dev.rensa.explorer.fixture.TestChain;
@@ -44,6 +47,8 @@ class CheckpointStartTest {
     private static final PublicKey ALICE = TestNetwork.ALICE.publicKey();
     private static final PublicKey BOB = TestNetwork.BOB.publicKey();
 
+    private static final HoldTerms HOLD = new HoldTerms(ALICE, BOB, new Leg(Cafe.POINT.id(), Cafe.JUNE, 30), Leg.NONE, 1, 0, "");
+
     @TempDir
     private Path folder;
 
@@ -53,7 +58,8 @@ class CheckpointStartTest {
             new AccountState(ALICE, Amount.ofMon(900), 4),
             new AssetState(Cafe.POINT.id(), Cafe.POINT, BOB, 1_050, 400),
             new Lot(new LotKey(ALICE, Cafe.POINT.id(), Cafe.JUNE), 600),
-            new Lot(new LotKey(BOB, Cafe.POINT.id(), Cafe.JANUARY), 50)));
+            new Lot(new LotKey(BOB, Cafe.POINT.id(), Cafe.JANUARY), 50),
+ OpenHold.of(HOLD)));
     private final FakeNode node = new FakeNode(1, TestChain.start().withEmpty(2)) {
         @Override
         public Optional<byte[]> statePage(long height, byte[] after) {
@@ -174,6 +180,7 @@ class CheckpointStartTest {
                 .containsExactly(899L, 5L);
         assertThat(database.assets().balance(ALICE, Cafe.POINT, 100, now)).isEqualTo(600);
         assertThat(database.assets().balance(ALICE, Cafe.POINT, 201, now)).isEqualTo(590);
+        assertThat(database.holds().trail(HOLD.id(), 1).open()).contains(HOLD);
         assertThat(database.count("holding"))
                 .as("holders without the expired lot")
                 .isEqualTo(1);

@@ -124,6 +124,10 @@ public final class TestDatabase {
         return new AssetLookups(new ExplorerDatabase(dataSource));
     }
 
+    public HoldLookups holds() {
+        return new HoldLookups(new ExplorerDatabase(dataSource));
+    }
+
     public AccountHistory accountHistory() {
         return new AccountHistory(new ExplorerDatabase(dataSource));
     }

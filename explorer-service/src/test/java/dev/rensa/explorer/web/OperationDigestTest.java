@@ -2,6 +2,7 @@ package dev.rensa.explorer.web;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rensa.explorer.api.view.HoldInfo;
 import dev.rensa.explorer.api.view.OperationInfo;
 import dev.rensa.explorer.api.view.TransactionInfo;
 import dev.rensa.explorer.api.view.TransactionTrace;
@@ -41,6 +42,25 @@ class OperationDigestTest {
                 .isFalse();
     }
 
+    @Test
+    void shouldFindThePendingTakeThatReturnsCoinsAndCallItPaid() {
+        HoldInfo.LegInfo coins = new HoldInfo.LegInfo(null, "RNS", 8, null, 300, null);
+        HoldInfo.HoldTermsInfo terms = new HoldInfo.HoldTermsInfo("", "guest", "hotel", coins, null, 0, "");
+        OperationInfo placed = onHold("hold", terms, null);
+        OperationInfo part = onHold("take", terms, 240L);
+
+        assertThat(List.of(placed, part, onHold("take", terms, 300L), onHold("release", terms, null)))
+                .allMatch(it -> it.names("guest") && it.names("hotel"))
+                .map(it -> it.paysCoinsToPayer("guest"))
+                .containsExactly(false, true, false, true);
+        assertThat(new TransactionTrace(null, null, true, "", with(part)).replacementPaysNobody()).isFalse();
+        assertThat(new TransactionTrace(null, null, true, "", with(placed)).replacementReserves()).isTrue();
+    }
+
+    private static OperationInfo onHold(String kind, HoldInfo.HoldTermsInfo terms, Long taken) {
+        return new OperationInfo(kind, "0", null, null, null, null, null, null, null, null, null, null, "", null, null, terms, taken);
+    }
+
     private static TransactionInfo with(OperationInfo... operations) {
         return new TransactionInfo(
                 "", "issuer", 0, "issuer", 0, 0, 0, "", "", 0, null, 2, List.of(operations), null, null);
@@ -48,6 +68,6 @@ class OperationDigestTest {
 
     private static OperationInfo operation(String kind, String holder, String recipient, Long amount, String memo) {
         return new OperationInfo(
-                kind, "a", "POINT", 0, holder, recipient, null, amount, null, null, null, null, memo, null, null);
+                kind, "a", "POINT", 0, holder, recipient, null, amount, null, null, null, null, memo, null, null, null, null);
     }
 }

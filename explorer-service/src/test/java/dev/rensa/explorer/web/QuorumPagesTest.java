@@ -1,5 +1,8 @@
 package dev.rensa.explorer.web;
 
+import dev.rensa.explorer.fixture.Market;
+import io.restassured.path.json.JsonPath;
+import dev.rensa.protocol.joint.Ecdsa;
 import static dev.rensa.explorer.fixture.TestNetwork.ALICE;
 import static dev.rensa.explorer.fixture.TestNetwork.address;
 import static dev.rensa.explorer.fixture.VotingNetwork.CHAIN;
@@ -20,12 +23,10 @@ import dev.rensa.explorer.fixture.TestNetwork;
 import dev.rensa.explorer.fixture.VotingNetwork;
 import dev.rensa.fixture.Patience;
 import dev.rensa.protocol.genesis.GenesisDocument;
-import dev.rensa.protocol.joint.Ecdsa;
 import dev.rensa.protocol.receipt.Receipt;
 import io.quarkus.test.common.TestResourceScope;
 import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
-import io.restassured.path.json.JsonPath;
 import io.restassured.response.ValidatableResponse;
 import java.time.Duration;
 import java.util.List;
@@ -52,6 +53,7 @@ class QuorumPagesTest {
             "/charts",
             "/assets",
             "/asset/POINT",
+            "/hold/" + Market.OPEN.id(),
             "/address/" + address(ALICE) + "/statement");
 
     @ConfigProperty(name = "rensa.explorer.nodes")
@@ -204,6 +206,35 @@ class QuorumPagesTest {
                 .asString()
                 .contains(redemption + ",self," + address(ALICE) + ",0,0,3,");
         get("/api/address/" + address(ALICE) + "?at=2026-01-01").then().statusCode(400);
+    }
+
+    @Test
+    void shouldShowAHoldFromItsBeginningToItsEnd() {
+        String exchange = "/hold/" + Market.EXCHANGED.id();
+        String partner = "/address/" + address(Market.PARTNER);
+        List<String> ids = CHAIN.tip().transactions().stream().map(it -> it.id().toHex()).toList();
+
+        assertThat(words(exchange, "en")).contains("Hold exchanged", "5 POINT ⇄ 2 RNS", "Price 2 RNS", "&lt;b&gt;points");
+        assertThat(words(exchange, "ja")).contains("仮押さえ 交換済み", "対価 2 RNS");
+        assertThat(words("/hold/" + Market.TAKEN.id(), "en")).contains("Hold taken", "Taken 2.4 RNS Returned 0.6 RNS");
+        assertThat(words("/hold/" + Market.OPEN.id(), "en")).contains("Hold open", "reserved, not paid");
+        assertThat(get(exchange).asString()).contains("/tx/" + ids.get(1), "/tx/" + ids.get(3));
+        assertThat(get("/tx/" + ids.get(3)).asString()).contains(exchange).doesNotContain("/asset/0000");
+        assertThat(words("/tx/" + ids.get(0), "en")).contains("3 RNS Reserved, not paid.");
+        assertThat(words("/tx/" + ids.get(2), "en")).contains("2.4 RNS Returned 0.6 RNS");
+        assertThat(words("/tx/" + ids.get(3), "en")).contains("5 POINT ⇄ 2 RNS", "Price paid 2 RNS");
+        assertThat(words(partner, "en")).contains("In holds 5 POINT", "Holds placed by this account", "+5 POINT −2 RNS");
+        assertThat(words("/address/" + address(TestNetwork.BOB) + "/holds?direction=incoming", "en")).contains("5 POINT ⇄ 2.5 RNS open");
+        assertThat(words(partner + "/statement?from=2026-01-01", "en")).contains("take +2.4", "price −2", "Hold 5 POINT ⇄ 2 RNS");
+        assertThat(words("/asset/POINT", "en")).contains("In holds 5");
+        get("/api" + exchange).then().body("state", is("exchanged")).body("steps.kind", contains("hold", "take"));
+        get("/api/tx/" + ids.get(2)).then().body("amount", is(0)).body("operations.taken", contains(240_000_000));
+        get("/api" + partner + "/holds").then().body("holds.terms.price.quantity", contains("2.5"));
+        get("/api/search?q=" + Market.EXCHANGED.id()).then().body("results.path", contains(exchange));
+        get("/api/hold/" + "0".repeat(64)).then().statusCode(404).body("code", is("unknown-hold"));
+        get("/api/hold/xyz").then().statusCode(400);
+        get("/api" + partner + "/holds?direction=sideways").then().statusCode(400);
+        get("/api" + partner + "/holds?after=zz").then().statusCode(400);
     }
 
     @Test

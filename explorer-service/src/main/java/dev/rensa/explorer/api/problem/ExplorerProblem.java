@@ -42,6 +42,7 @@ public enum ExplorerProblem implements ProblemCode {
     UNKNOWN_ASSET(404),
     UNKNOWN_BLOCK(404),
     UNKNOWN_FINALITY(404),
+    UNKNOWN_HOLD(404),
     UNKNOWN_TRANSACTION(404),
 
     LAB_OFF(409),

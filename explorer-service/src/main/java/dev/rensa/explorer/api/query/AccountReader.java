@@ -1,5 +1,6 @@
 package dev.rensa.explorer.api.query;
 
+import dev.rensa.protocol.state.LotKey;
 import dev.rensa.explorer.api.problem.ExplorerProblem;
 import dev.rensa.explorer.api.view.AccountHistoryInfo;
 import dev.rensa.explorer.api.view.AccountHistoryInfo.EntryInfo;
@@ -145,15 +146,15 @@ public class AccountReader {
                 entry.changeOf(key),
                 entry instanceof Transfer transfer ? views.transaction(transfer.mined()) : null,
                 entry instanceof Transfer it && it.mined().transaction() instanceof AssetTransaction operations
-                        ? assetChanges(operations, key)
+                        ? assetChanges(operations, key, entry.timestampMillis())
                         : null);
     }
 
-    private List<AccountHistoryInfo.AssetChangeInfo> assetChanges(AssetTransaction transaction, PublicKey key) {
+    private List<AccountHistoryInfo.AssetChangeInfo> assetChanges(AssetTransaction transaction, PublicKey key, long timeMillis) {
         Map<AssetId, Long> changes = new LinkedHashMap<>();
         transaction.operations().stream()
                 .flatMap(operation -> LotChange.of(operation, transaction.sender()).stream())
-                .filter(change -> change.holder().equals(key))
+                .filter(change -> change.holder().equals(key) && !isExpired(change.lot(), timeMillis))
                 .forEach(change -> changes.merge(change.lot().asset(), change.change(), Long::sum));
         return changes.entrySet().stream()
                 .flatMap(change -> queries.definition(change.getKey()).stream()
@@ -163,6 +164,11 @@ public class AccountReader {
                                 change.getValue(),
                                 asset.toQuantity(change.getValue()))))
                 .toList();
+    }
+
+    /** A late hold can return to a lot that counts no longer. */
+    private boolean isExpired(LotKey lot, long timeMillis) {
+        return queries.definition(lot.asset()).filter(asset -> lot.lastDay().isBefore(asset.dayAt(timeMillis))).isPresent();
     }
 
     static String kind(AccountEntry entry, PublicKey key) {

@@ -1,5 +1,8 @@
 package dev.rensa.explorer.api.query;
 
+import dev.rensa.protocol.transaction.HoldOperation;
+import dev.rensa.protocol.api.hold.HoldView;
+import dev.rensa.explorer.api.view.HoldViews;
 import dev.rensa.explorer.api.view.AccountStatementInfo.StatementRowInfo;
 import dev.rensa.explorer.index.AccountEntry;
 import dev.rensa.protocol.address.Address;
@@ -27,12 +30,14 @@ final class AccountRows {
     private final PublicKey key;
     private final Optional<AssetDefinition> asset;
     private final Optional<AssetId> assetId;
+    private final HoldViews holds;
     private final Deque<Lot> expiries;
     private final List<StatementRowInfo> rows = new ArrayList<>();
     private long balance;
 
     /** @param expiries the lots that expire among these rows, by their last days */
-    AccountRows(String prefix, PublicKey key, Optional<AssetDefinition> asset, long opening, List<Lot> expiries) {
+    AccountRows(String prefix, PublicKey key, Optional<AssetDefinition> asset, long opening, List<Lot> expiries, HoldViews holds) {
+        this.holds = holds;
         this.prefix = prefix;
         this.key = key;
         this.asset = asset;
@@ -44,7 +49,7 @@ final class AccountRows {
     void addGenesis(long timeMillis, long amount) {
         balance += amount;
         if (amount != 0) {
-            rows.add(new StatementRowInfo("genesis", timeMillis, 0L, null, null, "", null, amount, 0, balance));
+            rows.add(new StatementRowInfo("genesis", timeMillis, 0L, null, null, "", null, amount, 0, balance, null));
         }
     }
 
@@ -66,17 +71,12 @@ final class AccountRows {
                         entry.changeOf(key),
                         out ? coins.fee().mon() : 0);
             }
-            case AssetTransaction it
-            when asset.isEmpty() ->
-                add(
-                        "fee",
-                        entry,
-                        null,
-                        "",
-                        Day.NEVER,
-                        entry.changeOf(key),
-                        it.fee().mon());
-            case AssetTransaction it -> it.operations().forEach(operation -> add(entry, operation, it.sender()));
+            case AssetTransaction it -> {
+                if (asset.isEmpty() && it.sender().equals(key)) {
+                    add("fee", entry, null, "", Day.NEVER, -it.fee().mon(), it.fee().mon());
+                }
+                it.operations().forEach(operation -> add(entry, operation, it.sender()));
+            }
         }
     }
 
@@ -91,6 +91,10 @@ final class AccountRows {
     }
 
     private void add(AccountEntry entry, AssetOperation operation, PublicKey sender) {
+        if (operation instanceof HoldOperation hold) {
+            HoldChanges.of(hold, key, assetId.orElse(AssetId.ZERO)).forEach(change -> add(entry, change));
+            return;
+        }
         for (LotChange change : LotChange.of(operation, sender)) {
             if (change.holder().equals(key) && assetId.equals(Optional.of(operation.asset()))) {
                 PublicKey other = (change.change() < 0
@@ -124,16 +128,41 @@ final class AccountRows {
                     kind,
                     entry.timestampMillis(),
                     entry.height(),
-                    entry instanceof AccountEntry.Transfer it
-                            ? it.mined().transaction().id().toHex()
-                            : null,
+                    transactionOf(entry),
                     other == null ? null : new Address(prefix, other).toString(),
                     memo,
                     lastDay.toText(),
                     change,
-                    fee,
-                    balance));
+                    fee, balance, null));
         }
+    }
+
+    /** What a late hold returns to an expired lot expires at once, in a row of its own. */
+    private void add(AccountEntry entry, HoldChanges.Row change) {
+        add(change.kind(), entry, change, change.amount());
+        if (asset.filter(it -> change.lastDay().isBefore(it.dayAt(entry.timestampMillis()))).isPresent()) {
+            add("expiry", entry, change, -change.amount());
+        }
+    }
+
+    private void add(String kind, AccountEntry entry, HoldChanges.Row change, long amount) {
+        balance += amount;
+        rows.add(new StatementRowInfo(
+                kind,
+                entry.timestampMillis(),
+                entry.height(),
+                transactionOf(entry),
+                new Address(prefix, change.other()).toString(),
+                change.terms().memo(),
+                change.lastDay().toText(),
+                amount,
+                0,
+                balance,
+                holds.terms(HoldView.of(change.terms(), prefix))));
+    }
+
+    private static @Nullable String transactionOf(AccountEntry entry) {
+        return entry instanceof AccountEntry.Transfer it ? it.mined().transaction().id().toHex() : null;
     }
 
     private void expireUntil(long timeMillis) {
@@ -149,8 +178,7 @@ final class AccountRows {
                     "",
                     lot.stateKey().lastDay().toText(),
                     -lot.amount(),
-                    0,
-                    balance));
+                    0, balance, null));
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.rensa.explorer.api.query;
 
+import dev.rensa.explorer.api.view.HoldViews;
 import dev.rensa.explorer.api.problem.ExplorerProblem;
 import dev.rensa.explorer.api.view.AccountStatementInfo;
 import dev.rensa.explorer.index.AccountEntry;
@@ -138,7 +139,7 @@ public class AccountStatements {
                         .map(it -> lots.expiries(book.key(), it, from.timeMillis(), last.timeMillis()))
                         .orElse(List.of());
         AccountRows rows = new AccountRows(
-                book.genesis().addressPrefix(), book.key(), book.asset(), balance(book, first), expiries);
+                book.genesis().addressPrefix(), book.key(), book.asset(), balance(book, first), expiries, new HoldViews(queries));
         if (withGenesis) {
             rows.addGenesis(from.timeMillis(), balance(book, from));
         }

@@ -120,7 +120,8 @@ public class AssetReader {
                                 new Address(cursor.genesis().addressPrefix(), it.key()).toString(),
                                 it.amount(),
                                 asset.definition().toQuantity(it.amount())))
-                        .toList());
+                        .toList(),
+                index.inHolds(asset.id()));
     }
 
     public AssetInfo.AssetHistoryInfo history(String name, @Nullable String after, int limit) {

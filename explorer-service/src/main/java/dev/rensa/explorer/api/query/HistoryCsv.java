@@ -1,5 +1,7 @@
 package dev.rensa.explorer.api.query;
 
+import dev.rensa.protocol.asset.AssetId;
+import java.util.stream.Collectors;
 import dev.rensa.explorer.index.AccountEntry;
 import dev.rensa.explorer.index.AccountEntry.Reward;
 import dev.rensa.explorer.index.AccountEntry.Transfer;
@@ -50,7 +52,7 @@ public class HistoryCsv {
             for (AccountEntry entry : page.entries()) {
                 writer.write(
                         switch (entry) {
-                            case Transfer transfer -> row(transfer, key, prefix);
+                            case Transfer transfer -> rows(transfer, key, prefix);
                             case Reward reward -> row(reward);
                         });
             }
@@ -60,26 +62,38 @@ public class HistoryCsv {
         writer.flush();
     }
 
-    private static String row(Transfer entry, PublicKey key, String prefix) {
+    private static String rows(Transfer entry, PublicKey key, String prefix) {
         IndexedTransaction mined = entry.mined();
         Transaction transaction = mined.transaction();
         boolean out = transaction.sender().equals(key);
-        // Operations on assets move no coins, so their row is a payment of 0 to the sender itself.
-        Optional<CoinTransaction> coins =
-                transaction instanceof CoinTransaction it ? Optional.of(it) : Optional.empty();
-        PublicKey other = out ? coins.map(CoinTransaction::recipient).orElse(key) : transaction.sender();
+        String kind = AccountReader.kind(entry, key);
+        long fee = out ? transaction.fee().mon() : 0;
+        if (transaction instanceof CoinTransaction coins) {
+            Address other = new Address(prefix, out ? coins.recipient() : coins.sender());
+            return row(mined, kind, other, coins.amount().mon(), fee, coins.memo());
+        }
+        // The fee of operations is a payment of 0 to the sender itself. The coins of holds have their own directions and
+        // a sign, so that no program takes them for payments.
+        return (out ? row(mined, kind, new Address(prefix, key), 0, fee, "") : "")
+                + HoldChanges.operationsOf(transaction)
+                        .flatMap(hold -> HoldChanges.of(hold, key, AssetId.ZERO))
+                        .map(it -> row(mined, it.kind(), new Address(prefix, it.other()), it.amount(), 0, it.terms().memo()))
+                        .collect(Collectors.joining());
+    }
+
+    private static String row(IndexedTransaction mined, String direction, Address other, long amount, long fee, String memo) {
         return String.join(
                         ",",
                         Instant.ofEpochMilli(mined.timestampMillis()).toString(),
                         Long.toString(mined.height()),
                         Integer.toString(mined.position()),
-                        transaction.id().toHex(),
-                        AccountReader.kind(entry, key),
-                        new Address(prefix, other).toString(),
-                        Long.toString(coins.map(it -> it.amount().mon()).orElse(0L)),
-                        Long.toString(out ? transaction.fee().mon() : 0),
-                        Long.toString(transaction.nonce()),
-                        quoted(coins.map(CoinTransaction::memo).orElse("")),
+                        mined.transaction().id().toHex(),
+                        direction,
+                        other.toString(),
+                        Long.toString(amount),
+                        Long.toString(fee),
+                        Long.toString(mined.transaction().nonce()),
+                        quoted(memo),
                         mined.block().toHex())
                 + "\r\n";
     }

@@ -1,5 +1,6 @@
 package dev.rensa.explorer.api.query;
 
+import dev.rensa.protocol.crypto.Hash;
 import dev.rensa.explorer.api.problem.ExplorerProblem;
 import dev.rensa.protocol.address.Address;
 import dev.rensa.protocol.address.InvalidAddressException;
@@ -60,6 +61,10 @@ public final class Inputs {
 
     public static TransactionId transactionId(String text) {
         return TransactionId.fromHex(hash(text, "transaction id"));
+    }
+
+    public static Hash holdId(String text) {
+        return Hash.fromHex(hash(text, "hold id"));
     }
 
     public static PublicKey account(String text, String addressPrefix) {

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Finds what a person pasted or typed: a height, a hash or its beginning, a transaction id, an address or its beginning, a
- * label, a node, an asset, a memo.
+ * label, a node, an asset, a hold, a memo.
  */
 @ApplicationScoped
 public class Search {
@@ -60,6 +60,7 @@ public class Search {
     private final NodeQueries nodes;
     private final LedgerSearch ledger;
     private final PeerReader peers;
+    private final HoldReader holds;
 
     Search(
             ChainQueries queries,
@@ -71,7 +72,9 @@ public class Search {
             TraceReader traces,
             NodeQueries nodes,
             LedgerSearch ledger,
-            PeerReader peers) {
+            PeerReader peers,
+ HoldReader holds) {
+        this.holds = holds;
         this.peers = peers;
         this.ledger = ledger;
         this.queries = queries;
@@ -125,6 +128,7 @@ public class Search {
             blocks(term).filter(match -> term.matches(match.id())).forEach(matches::add);
             transactions(term).forEach(id -> matches.add(new Match("transaction", id, id, "/tx/" + id)));
             ledger.byId(term, candidates(term)).forEach(matches::add);
+            holds.byId(term, candidates(term)).forEach(matches::add);
         }
         labels.find(query).forEach(found -> matches.add(account(found.getValue(), found.getKey())));
         matches.addAll(findNodes(term, knownNodes()));

@@ -36,7 +36,8 @@ public record AccountStatementInfo(
             @Nullable String lastDay,
             long change,
             long fee,
-            long balance) {}
+            long balance,
+ HoldInfo.@Nullable HoldTermsInfo hold) {}
 
     /** An account's coins, or one of its assets, after a block. */
     @JsonInclude(JsonInclude.Include.NON_NULL)

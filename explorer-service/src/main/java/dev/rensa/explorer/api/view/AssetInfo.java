@@ -45,7 +45,7 @@ public record AssetInfo(
             List<AssetInfo> assets, @Nullable String next) {}
 
     /** Who holds an asset at the index's tip, without expired lots. */
-    public record HoldersInfo(String asset, long height, long count, List<HolderInfo> largest) {}
+    public record HoldersInfo(String asset, long height, long count, List<HolderInfo> largest, long inHolds) {}
 
     /** One holder. */
     public record HolderInfo(String address, long amount, String quantity) {}

@@ -1,5 +1,6 @@
 package dev.rensa.explorer.api.view;
 
+import dev.rensa.protocol.api.hold.HoldView;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.rensa.explorer.index.ChainQueries;
 import dev.rensa.protocol.api.asset.DefinitionView;
@@ -30,17 +31,21 @@ public record OperationInfo(
         @Nullable TotalsView totals,
         String memo,
         @Nullable String shop,
-        @Nullable String sale) {
+        @Nullable String sale,
+        HoldInfo.@Nullable HoldTermsInfo hold,
+        @Nullable Long taken) {
 
     static List<OperationInfo> of(List<OperationView> operations, ChainQueries queries) {
         Map<String, Optional<AssetDefinition>> definitions = new HashMap<>();
+        HoldViews holds = new HoldViews(queries);
         return operations.stream()
                 .map(it ->
-                        of(it, definitions.computeIfAbsent(it.asset(), id -> queries.definition(AssetId.fromHex(id)))))
+                        of(it, definitions.computeIfAbsent(it.asset(), id -> queries.definition(AssetId.fromHex(id))), holds))
                 .toList();
     }
 
-    private static OperationInfo of(OperationView view, Optional<AssetDefinition> asset) {
+    private static OperationInfo of(OperationView view, Optional<AssetDefinition> asset, HoldViews holds) {
+        HoldView hold = view.hold();
         Long amount = view.amount();
         DefinitionView defined = view.definition();
         return new OperationInfo(
@@ -60,11 +65,25 @@ public record OperationInfo(
                 view.totals(),
                 view.memo(),
                 view.shop(),
-                view.sale());
+                view.sale(),
+ hold == null ? null : holds.terms(hold),
+ view.taken());
     }
 
     /** Whether it names an account beside its sender. */
     public boolean names(String address) {
-        return address.equals(holder) || address.equals(recipient) || address.equals(shop);
+        return address.equals(holder) || address.equals(recipient) || address.equals(shop)
+                || (hold != null && (address.equals(hold.payer()) || address.equals(hold.payee())));
+    }
+
+    /** Whether it pays or returns coins to the payer of a hold. */
+    public boolean paysCoinsToPayer(String address) {
+        if (hold == null || kind.equals("hold") || !address.equals(hold.payer())) {
+            return false;
+        }
+        HoldInfo.LegInfo price = hold.price();
+        return taken != null && price != null
+                ? price.asset() == null
+                : hold.held().asset() == null && (taken == null || taken < hold.held().amount());
     }
 }

@@ -51,9 +51,16 @@ public record TransactionTrace(
         return operations == null
                 ? replacement.recipient().equals(sender)
                 : operations.stream()
-                        .noneMatch(it -> it.amount() != null
+                        .noneMatch(it -> it.taken() != null || (it.amount() != null
                                 && it.recipient() != null
-                                && !it.recipient().equals(sender));
+                                && !it.recipient().equals(sender)));
+    }
+
+    /** Whether its replacement places a hold, which pays nobody yet. */
+    public boolean replacementReserves() {
+        return replacements().stream()
+                .flatMap(it -> Stream.ofNullable(it.operations()).flatMap(List::stream))
+                .anyMatch(it -> it.kind().equals("hold"));
     }
 
     /** Whether it is on the best chain, and was never seen in another block. */

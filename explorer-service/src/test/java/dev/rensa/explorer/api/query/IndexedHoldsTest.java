@@ -1,0 +1,329 @@
+package dev.rensa.explorer.api.query;
+
+import static dev.rensa.explorer.fixture.TestNetwork.ALICE;
+import static dev.rensa.explorer.fixture.TestNetwork.BOB;
+import static dev.rensa.explorer.fixture.TestNetwork.CAROL;
+import static dev.rensa.explorer.fixture.TestNetwork.GENESIS;
+import static dev.rensa.explorer.fixture.TestNetwork.address;
+import static dev.rensa.explorer.fixture.TestNetwork.transfer;
+import static dev.rensa.explorer.fixture.Cafe.POINT;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.tuple;
+
+import dev.rensa.explorer.api.view.AccountStatementInfo;
+import dev.rensa.protocol.money.Amount;
+import dev.rensa.explorer.api.view.AssetInfo;
+import dev.rensa.protocol.transaction.AssetOperation;
+import java.math.BigInteger;
+import java.io.ByteArrayOutputStream;
+import dev.rensa.explorer.fixture.Cafe;
+import dev.rensa.explorer.index.ChainIndexer;
+import dev.rensa.explorer.index.ChainQueries;
+import java.time.Duration;
+import dev.rensa.explorer.index.EntryFilter;
+import dev.rensa.explorer.fixture.FakeNode;
+import java.util.HashMap;
+import dev.rensa.explorer.api.view.HoldInfo;
+import dev.rensa.protocol.transaction.HoldTerms;
+import java.io.IOException;
+import dev.rensa.protocol.transaction.Leg;
+import java.util.List;
+import java.util.stream.LongStream;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import dev.rensa.protocol.crypto.PrivateKey;
+import dev.rensa.protocol.crypto.PublicKey;
+import java.nio.charset.StandardCharsets;
+import dev.rensa.explorer.fixture.TestChain;
+import dev.rensa.explorer.index.TestDatabase;
+import dev.rensa.explorer.fixture.TestWatch;
+import dev.rensa.protocol.transaction.Transaction;
+import dev.rensa.explorer.api.view.AccountHistoryInfo.EntryInfo;
+import dev.rensa.explorer.api.view.AccountStatementInfo.StatementRowInfo;
+import dev.rensa.explorer.api.view.HoldInfo.HoldStepInfo;
+import dev.rensa.explorer.api.view.HoldInfo.LegInfo;
+import dev.rensa.protocol.transaction.HoldOperation.Place;
+import dev.rensa.protocol.transaction.HoldOperation.Release;
+import dev.rensa.protocol.transaction.HoldOperation.Take;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What the index answers about holds. Alice and Carol begin with coins, and with 1,000 points each in block 2. */
+class IndexedHoldsTest {
+
+    private static final long START = POINT.endMillis(Cafe.JANUARY) - Duration.ofDays(5).toMillis();
+    private static final long FEBRUARY = POINT.endMillis(Cafe.JANUARY) + 1;
+    private static final long FAR = 4_000_000_000_000L;
+    private static final long FEE = 7;
+
+    @TempDir
+    private Path folder;
+
+    private TestChain chain = TestChain.start().with(transfer(ALICE, 0, CAROL.publicKey(), 1_000, ""), transfer(ALICE, 1, BOB.publicKey(), 1_000, ""));
+    private final Map<PublicKey, Long> nonces = new HashMap<>(Map.of(ALICE.publicKey(), 2L));
+    private TestDatabase database;
+    private ChainReader reader;
+    private AccountReader accounts;
+    private AccountStatements statements;
+    private AssetReader assets;
+    private HoldReader holds;
+
+    TestDatabase database() {
+        return TestDatabase.sqlite(folder.resolve("index.db"));
+    }
+
+    @BeforeEach
+    void issue() {
+        database = database();
+        chain = chain.withAt(START, signed(
+                BOB,
+                new AssetOperation.Define(POINT, ""),
+                new AssetOperation.Issue(POINT.id(), ALICE.publicKey(), Cafe.JANUARY, 1_000, ""),
+                new AssetOperation.Issue(POINT.id(), CAROL.publicKey(), Cafe.JANUARY, 1_000, "")));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"RNS", "POINT"})
+    void shouldFollowAHoldUntilAPartIsTaken(String unit) {
+        HoldTerms terms = terms(leg(unit, 300), Leg.NONE, FAR);
+        append(signed(ALICE, new Place(terms)));
+
+        assertThat(hold(terms).state()).isEqualTo("open");
+        assertThat(hold(terms).taken()).isNull();
+        assertThat(holds.of(address(ALICE), null, null, 9).reserved()).extracting(LegInfo::symbol, LegInfo::amount).containsExactly(tuple(unit, 300L));
+        assertThat(openIds(CAROL, "incoming")).containsExactly(terms.id().toHex());
+        assertThat(openIds(CAROL, "outgoing")).isEmpty();
+        assertThat(heights(CAROL, "all", "room 12", ALICE)).containsExactly(3L);
+        assertThat(rows(CAROL, unit)).isEmpty();
+        assertThat(assets.holders("POINT", 9).inHolds()).isEqualTo(unit.equals("POINT") ? 300 : 0);
+
+        append(signed(CAROL, new Take(terms, 240)));
+
+        HoldInfo taken = hold(terms);
+        assertThat(taken).extracting("state", "taken.amount", "returned.amount", "whole").containsExactly("taken", 240L, 60L, true);
+        assertThat(taken.steps()).extracting(HoldStepInfo::kind, HoldStepInfo::sender, HoldStepInfo::height)
+                .containsExactly(tuple("hold", address(ALICE), 3L), tuple("take", address(CAROL), 4L));
+        assertThat(openIds(ALICE, "outgoing")).isEmpty();
+        assertThat(rows(ALICE, unit)).containsExactly("hold -300", "release 60");
+        assertThat(rows(CAROL, unit)).containsExactly("take 240");
+        assertThat(heights(ALICE, unit, "room 12", CAROL)).containsExactly(4L, 3L);
+        assertThat(balance(ALICE, unit, 2) - balance(ALICE, unit, 3)).isEqualTo(unit.equals("RNS") ? 300 + FEE : 300);
+        assertThat(balance(ALICE, unit, 4) - balance(ALICE, unit, 3)).isEqualTo(60);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"RNS", "POINT"})
+    void shouldBookBothLegsOfAnExchange(String unit) {
+        String other = unit.equals("RNS") ? "POINT" : "RNS";
+        HoldTerms terms = terms(leg(unit, 300), leg(other, 50), FAR);
+        append(signed(ALICE, new Place(terms)));
+        append(signed(CAROL, new Take(terms, 300)));
+
+        assertThat(hold(terms)).extracting("state", "terms.held.symbol", "terms.price.symbol", "returned").containsExactly("exchanged", unit, other, null);
+        assertThat(rows(ALICE, unit)).containsExactly("hold -300");
+        assertThat(rows(ALICE, other)).containsExactly("price 50");
+        assertThat(rows(CAROL, unit)).containsExactly("take 300");
+        assertThat(rows(CAROL, other)).containsExactly("price -50");
+        assertThat(statement(ALICE, other).rows().getLast()).extracting("counterparty", "hold.held.amount", "hold.price.amount")
+                .containsExactly(address(CAROL), 300L, 50L);
+        assertThat(assets.holders("POINT", 9).largest()).extracting(AssetInfo.HolderInfo::amount)
+                .containsExactlyElementsOf(unit.equals("POINT") ? List.of(1_300L, 700L) : List.of(1_050L, 950L));
+        assertThat(assets.history("POINT", null, 9).transactions()).hasSize(3);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"RNS", "POINT"})
+    void shouldShowTheSameTermsAgainAndUndoEachStep(String unit) {
+        HoldTerms terms = terms(leg(unit, 300), Leg.NONE, FAR);
+        append(signed(ALICE, new Place(terms)));
+        append(signed(CAROL, new Release(terms)), signed(ALICE, new Place(terms)));
+        assertThat(hold(terms).state()).isEqualTo("open");
+        assertThat(openIds(ALICE, "outgoing")).hasSize(1);
+        append(signed(CAROL, new Release(terms)));
+        assertThat(hold(terms).state()).isEqualTo("released");
+        assertThat(hold(terms).steps()).extracting(HoldStepInfo::kind).containsExactly("hold", "release", "hold", "release");
+
+        goBackTo(3);
+        assertThat(hold(terms).steps()).extracting(HoldStepInfo::kind).containsExactly("hold");
+        assertThat(openIds(ALICE, "outgoing")).hasSize(1);
+        assertThat(rows(ALICE, unit)).containsExactly("hold -300");
+
+        goBackTo(2);
+        assertThatThrownBy(() -> hold(terms)).hasMessageContaining("No hold");
+        assertThat(heights(CAROL, "all", null, null)).containsExactly(2L, 1L);
+        assertThat(rows(ALICE, unit)).isEmpty();
+        assertThat(balance(ALICE, unit, chain.height())).isEqualTo(statement(ALICE, unit).rows().getLast().balance());
+    }
+
+    @Test
+    void shouldLetALateHoldReturnToAnExpiredLot() {
+        HoldTerms terms = terms(leg("POINT", 300), Leg.NONE, FEBRUARY - 2);
+        append(signed(ALICE, new Place(terms)));
+        index(chain.withAt(FEBRUARY));
+        assertThat(hold(terms).state()).isEqualTo("late");
+        assertThat(assets.holders("POINT", 9).inHolds()).isZero();
+        assertThat(holds.of(address(ALICE), null, null, 9).reserved()).isEmpty();
+
+        append(signed(BOB, new Release(terms)));
+
+        assertThat(rows(ALICE, "POINT")).containsExactly("hold -300", "expiry -700", "release 300", "expiry -300");
+        assertThat(statements.statement(address(ALICE), EntryChoice.period("POINT", null, "2026-01", "+09:00"), null, 9).closing()).isZero();
+        assertThat(assets.holders("POINT", 9).count()).isZero();
+        assertThat(accounts.history(address(ALICE), EntryChoice.period("all", null, null, null), null).entries().getFirst().assets()).isEmpty();
+
+        goBackTo(3);
+        assertThat(assets.holders("POINT", 9).largest()).extracting(AssetInfo.HolderInfo::amount).containsExactly(1_000L, 700L);
+        assertThat(assets.holders("POINT", 9).inHolds()).isEqualTo(300);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"RNS", "POINT"})
+    void shouldKnowAHoldWhoseBeginningIsPruned(String unit) {
+        HoldTerms terms = terms(leg(unit, 300), Leg.NONE, FAR);
+        database.keepBlocks(Duration.ofDays(1));
+        append(signed(ALICE, new Place(terms)));
+        index(chain.withAt(START + 9).withAt(START + Duration.ofDays(3).toMillis()));
+
+        assertThat(hold(terms)).extracting("state", "steps", "whole").containsExactly("open", List.of(), false);
+        assertThat(holds.byId(SearchTerm.of(terms.id().toHex().substring(0, 9)), 9)).extracting("path").containsExactly("/hold/" + terms.id());
+
+        append(signed(CAROL, new Take(terms, 300)));
+        assertThat(hold(terms)).extracting("state", "whole").containsExactly("taken", false);
+        assertThat(rows(CAROL, unit)).containsExactly("take 300");
+    }
+
+    @Test
+    void shouldListTheCoinsOfHoldsWithoutCallingThemPayments() {
+        HoldTerms first = terms(leg("RNS", 300), Leg.NONE, FAR);
+        HoldTerms second = terms(leg("RNS", 20), Leg.NONE, FAR);
+        append(signed(ALICE, new Place(first), new Place(second)));
+        Transaction end = signed(CAROL, new Take(first, 240), new Release(second));
+        append(end);
+
+        assertThat(heights(CAROL, null, null, null)).containsExactly(4L, 1L);
+        assertThat(reader.transactionsOf(address(ALICE), end.id())).hasSize(3);
+        assertThat(reader.account(address(ALICE))).extracting("receivedCount", "received").containsExactly(1L, BigInteger.valueOf(80));
+        assertThat(table(ALICE)).startsWith("release,60,0", "release,20,0", "self,0,7", "hold,-300,0", "hold,-20,0");
+        assertThat(table(CAROL)).containsExactly("self,0,7", "take,240,0", "in,1000,0");
+    }
+
+    @Test
+    void shouldPageThroughIncomingHoldsFromTheLargest() {
+        append(signed(ALICE, LongStream.of(1, 300, 2).mapToObj(mon -> new Place(terms(leg("RNS", mon), Leg.NONE, FAR))).toArray(AssetOperation[]::new)));
+
+        HoldInfo.AccountHoldsInfo first = holds.of(address(CAROL), "incoming", null, 2);
+        HoldInfo.AccountHoldsInfo last = holds.of(address(CAROL), "incoming", first.next(), 2);
+
+        assertThat(first.holds()).extracting("terms.held.amount").containsExactly(300L, 2L);
+        assertThat(last.holds()).extracting("terms.held.amount").containsExactly(1L);
+        assertThat(last.next()).isNull();
+    }
+
+    @Test
+    void shouldForgetHoldsWhenAVersionWithoutThemHasBegunTheIndexAgain() {
+        HoldTerms terms = terms(leg("RNS", 300), Leg.NONE, FAR);
+        append(signed(ALICE, new Place(terms)));
+        List.of("transfer", "account WHERE allocated = 0", "block WHERE height > 0", "asset_cursor", "asset_party", "asset_transaction", "operation_memo", "holding", "lot_history", "lot", "asset")
+                .forEach(table -> database.execute("DELETE FROM " + table));
+        database.execute("UPDATE index_cursor SET height = 0, hash = network");
+
+        index(chain);
+
+        assertThat(hold(terms).steps()).hasSize(1);
+    }
+
+    private static Leg leg(String unit, long amount) {
+        return unit.equals("RNS") ? Leg.ofCoins(amount) : new Leg(POINT.id(), Cafe.JANUARY, amount);
+    }
+
+    private static HoldTerms terms(Leg held, Leg price, long deadlineMillis) {
+        return new HoldTerms(ALICE.publicKey(), CAROL.publicKey(), held, price, deadlineMillis, -1, "room 12");
+    }
+
+    private Transaction signed(PrivateKey sender, AssetOperation... operations) {
+        return Cafe.signed(GENESIS, sender, nonces.merge(sender.publicKey(), 1L, Long::sum) - 1, Amount.ofMon(FEE), operations);
+    }
+
+    private HoldInfo hold(HoldTerms terms) {
+        return holds.hold(terms.id().toHex());
+    }
+
+    private List<String> openIds(PrivateKey account, String direction) {
+        return holds.of(address(account), direction, null, 9).holds().stream().map(it -> it.terms().id()).toList();
+    }
+
+    private long balance(PrivateKey account, String unit, long height) {
+        return statements.balance(address(account), unit, null, height, null).amount();
+    }
+
+    private AccountStatementInfo statement(PrivateKey account, String unit) {
+        return statements.statement(address(account), EntryChoice.period(unit, null, null, null), null, 99);
+    }
+
+    /** The rows of holds and expiries, in a statement that adds up. */
+    private List<String> rows(PrivateKey account, String unit) {
+        AccountStatementInfo statement = statement(account, unit);
+        assertThat(statement.opening() + statement.rows().stream().mapToLong(StatementRowInfo::change).sum()).isEqualTo(statement.closing());
+        return statement.rows().stream()
+                .filter(row -> row.hold() != null || row.kind().equals("expiry"))
+                .map(row -> row.kind() + " " + row.change())
+                .toList();
+    }
+
+    /** Direction, amount and fee of each row of the table of coins. */
+    private List<String> table(PrivateKey account) {
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        try {
+            new HistoryCsv(database.accountHistory()).write(reader.cursor(), account.publicKey(), EntryFilter.COINS, out);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return out.toString(StandardCharsets.UTF_8).lines().skip(1).map(line -> line.split(",", -1))
+                .map(cells -> String.join(",", cells[4], cells[6], cells[7])).toList();
+    }
+
+    private List<Long> heights(PrivateKey account, @Nullable String asset, @Nullable String memo, @Nullable PrivateKey other) {
+        EntryChoice choice = new EntryChoice(asset, memo, other == null ? null : address(other), null, null, null);
+        return accounts.history(address(account), choice, null).entries().stream().map(EntryInfo::height).toList();
+    }
+
+    private void append(Transaction... transactions) {
+        index(chain.withAt(chain.tip().header().timestampMillis() + 1, transactions));
+    }
+
+    /** A restored ledger goes on with empty blocks after a height. */
+    private void goBackTo(long height) {
+        TestChain other = chain.upTo(height);
+        while (other.height() <= chain.height()) {
+            other = other.withAt(other.tip().header().timestampMillis() + 2);
+        }
+        index(other);
+    }
+
+    private void index(TestChain next) {
+        chain = next;
+        TestWatch watch = new TestWatch(new FakeNode(1, chain, GENESIS));
+        try (ExecutorService executor = Executors.newVirtualThreadPerTaskExecutor()) {
+            ChainIndexer indexer = new ChainIndexer(watch.directory(), database.store(), executor, System::nanoTime);
+            while (indexer.step()) {
+                // Until it is there.
+            }
+            ChainQueries queries = database.queries();
+            NodeQueries nodes = new NodeQueries(watch.directory(), queries);
+            LedgerTime clock = new LedgerTime(watch.directory());
+            reader = new ChainReader(queries, indexer, watch.tree(), nodes);
+            assets = new AssetReader(database.assets(), queries, reader, nodes, clock);
+            accounts = new AccountReader(database.accountHistory(), queries, reader, nodes, assets);
+            statements = new AccountStatements(database.accountHistory(), database.assets(), queries, reader, assets);
+            holds = new HoldReader(database.holds(), queries, reader, clock);
+        }
+    }
+}
