@@ -4,7 +4,7 @@
 A RESTORE is the value HEIGHT:HASH:SLOT of a restore from a backup. Receipts of the blocks that it has lost are invalid.
 
 Only the genesis document has to be trusted. The exit status is 0 for a valid receipt and 1 otherwise. The sections (§)
-and rules (R-…) are those of protocol.md, protocol-assets.md and protocol-joint.md.
+and rules (R-…) are those of protocol.md, protocol-assets.md, protocol-joint.md and protocol-holds.md.
 """
 
 import json
@@ -14,7 +14,7 @@ import sys
 from datetime import date, timedelta
 from hashlib import sha256
 from pathlib import Path
-from typing import Any, Dict, List, NamedTuple, Optional, Tuple
+from typing import Any, Dict, List, NamedTuple, Optional, Tuple, Union
 
 MAX = 2**63 - 1
 DAY_MILLIS = 86_400_000
@@ -30,6 +30,7 @@ GENESIS = ("name addressPrefix coinSymbol timestampMillis easiestTargetBits init
            "minimumFee allocations")
 RECEIPT = "receipt networkHash transaction path headers certificate changes"
 NEVER = 2**31 - 1
+LAST_DAY = 2_932_896  # 9999-12-31
 LOT = [("last day", 4), ("amount", 8)]
 TOTALS = ["issued", "redeemed", "expired", "outstanding"]
 OPERATIONS = {  # the fields between the asset and the memo, with their sizes
@@ -40,6 +41,7 @@ OPERATIONS = {  # the fields between the asset and the memo, with their sizes
     11: ("certify", [("day", 4)] + [(name, 8) for name in TOTALS]),
     12: ("refund", [("to", 32), ("at", 32), ("sale", 32)] + LOT), 13: ("revoke", [("from", 32), ("sale", 32)] + LOT),
     14: ("appoint", [("guardian", 32)])}
+HOLDS = {15: "hold", 16: "take", 17: "release"}
 KINDS_OF_RULES_3 = {"refund", "revoke", "appoint"}
 ALPHABET = "qpzry9x8gf2tvdw0s3jn54khce6mua7l"  # of bech32m
 
@@ -338,10 +340,53 @@ class Operation(NamedTuple):
     memo: str
 
 
-def decode_operations(body: bytes) -> List[Operation]:
+class Leg(NamedTuple):
+    asset: bytes  # NO_KEY for coins
+    last_day: int
+    amount: int
+
+
+class Hold(NamedTuple):
+    """An operation on a hold."""
+    kind: str
+    id: bytes
+    payer: bytes
+    payee: bytes
+    held: Leg
+    price: Leg  # 0 coins if there is none
+    deadline: int
+    memo: str
+    taken: int
+
+
+def read_leg(reader: Reader) -> Leg:
+    leg = Leg(reader.take(32), reader.number(4), reader.number(8))
+    check(leg.amount <= MAX and (leg.amount > 0 or leg.asset == NO_KEY), "a hold has an invalid amount")
+    check(leg.last_day == NEVER or (leg.asset != NO_KEY and leg.last_day <= LAST_DAY), "a hold has an invalid day")
+    return leg
+
+
+def read_hold(kind: str, reader: Reader) -> Hold:
+    """Checks the form of the terms (R-O1), and of the amount that is taken (R-O2)."""
+    start = reader.rest
+    payer, payee, held, price = reader.take(32), reader.take(32), read_leg(reader), read_leg(reader)
+    deadline, _, memo = reader.number(8), reader.take(8), reader.text()
+    hold_id = tagged("rensa/hold", start[:len(start) - len(reader.rest)])
+    check(held.amount > 0 and payer != payee and deadline <= MAX and len(memo.encode()) <= 64,
+          "the terms of a hold are invalid")
+    taken = reader.number(8) if kind == "take" else 0
+    check(kind != "take" or taken == held.amount or (0 < taken < held.amount and price.amount == 0),
+          "a take has an invalid amount")
+    return Hold(kind, hold_id, payer, payee, held, price, deadline, memo, taken)
+
+
+def decode_operations(body: bytes) -> List[Union[Operation, Hold]]:
     reader, operations = Reader(body[ASSET_TRANSACTION.size:]), []
     while reader.rest:
         code = reader.number(1)
+        if code in HOLDS:
+            operations.append(read_hold(HOLDS[code], reader))
+            continue
         check(code in OPERATIONS, "an operation has an unknown kind")
         kind, layout = OPERATIONS[code]
         asset = read_definition(reader).id if kind == "define" else reader.take(32)
@@ -368,7 +413,35 @@ def describe_operation(operation: Operation, asset: Asset, prefix: str) -> str:
     return ", ".join(parts + [f"memo {operation.memo!a}"] * bool(operation.memo))
 
 
-def describe_periods(operations: List[Operation], asset: Asset) -> List[str]:
+def describe_hold(hold: Hold, assets: Dict[bytes, Asset], prefix: str) -> str:
+    def show(leg: Leg, units: int) -> str:
+        if leg.asset == NO_KEY:
+            return f"{units} mon"
+        return assets[leg.asset].show(units) + f" (last day {day_of(leg.last_day)})" * (leg.last_day != NEVER)
+
+    payer, payee = address_of(prefix, hold.payer), address_of(prefix, hold.payee)
+    held, price, rest = hold.held, hold.price, hold.held.amount - hold.taken
+    if hold.kind == "hold":
+        parts = [f"hold {show(held, held.amount)} reserved for {payee}", "not paid"]
+        parts += [f"asks {show(price, price.amount)}"] * (price.amount > 0)
+        days, millis = divmod(hold.deadline, DAY_MILLIS)
+        parts.append(f"deadline {day_of(min(days, LAST_DAY))} {timedelta(seconds=millis // 1000)} UTC")
+    elif hold.kind == "take":
+        parts = [f"take {show(held, hold.taken)} from {payer} to {payee}"]
+        parts += [f"price {show(price, price.amount)} from {payee} to {payer}"] * (price.amount > 0)
+        parts += [f"returned {show(held, rest)}"] * (rest > 0)
+    else:
+        parts = [f"release {show(held, rest)} back to {payer}"]
+    return ", ".join(parts + [f"id {hold.id.hex()}"] + [f"memo {hold.memo!a}"] * bool(hold.memo))
+
+
+def assets_of(operation: Union[Operation, Hold]) -> List[bytes]:
+    if isinstance(operation, Hold):
+        return [leg.asset for leg in (operation.held, operation.price) if leg.asset != NO_KEY]
+    return [operation.asset]
+
+
+def describe_periods(operations: List[Union[Operation, Hold]], asset: Asset) -> List[str]:
     days = {it.fields["day"]: it.fields for it in operations if it.kind == "certify" and it.asset == asset.id}
     ends, lines = [days[day] for day in sorted(days)], []
     for before, after in zip(ends, ends[1:]):
@@ -382,12 +455,17 @@ def describe_assets(body: bytes, definitions: Any, network: Network, rules: int)
     """Checks the definitions of a receipt against its transaction, and describes operations and statements."""
     check(isinstance(definitions, list), "definitions is no list")
     operations, encoded = decode_operations(body), [unhex(value, "a definition") for value in definitions]
-    check(rules >= 3 or all(it.kind not in KINDS_OF_RULES_3 for it in operations),
+    holds = [it for it in operations if isinstance(it, Hold)]
+    check(rules >= (4 if holds else 3 if any(it.kind in KINDS_OF_RULES_3 for it in operations) else 2),
           "the rules of the block lack one of the operations")
-    named = list(dict.fromkeys(operation.asset for operation in operations))
+    spent = [it.held if it.kind == "hold" else it.price for it in holds if it.kind != "release"]
+    fee = ASSET_TRANSACTION.unpack_from(body)[4]
+    check(fee + sum(leg.amount for leg in spent if leg.asset == NO_KEY) <= MAX, "the transaction spends too many coins")
+    named = list(dict.fromkeys(asset for operation in operations for asset in assets_of(operation)))
     check([tagged("rensa/asset", each) for each in encoded] == named, "the definitions are not those of the assets")
     assets = {asset.id: asset for asset in (read_definition(Reader(each)) for each in encoded)}
-    lines = [describe_operation(operation, assets[operation.asset], network.prefix) for operation in operations]
+    lines = [describe_hold(it, assets, network.prefix) if isinstance(it, Hold)
+             else describe_operation(it, assets[it.asset], network.prefix) for it in operations]
     lines += [line for asset in assets.values() for line in describe_periods(operations, asset)]
     if any(operation.kind == "certify" for operation in operations):
         lines.append("This proves the figures of the ledger. It does not prove that money backs them.")

@@ -1,9 +1,12 @@
-// Reads definitions of assets and operations on them (docs/reference/protocol-assets.md). Validators have checked their
-// bounds.
+// Reads definitions of assets, operations on them (docs/reference/protocol-assets.md) and holds (protocol-holds.md).
+// Validators have checked the bounds of the former.
 import { Reader, toHex } from "./bytes.js";
 import { taggedHash } from "./libraries/noble.min.js";
 
 const never = 2 ** 31 - 1;
+const finalDay = 2_932_896;
+const mostHoldMemoBytes = 64;
+const holdKinds = ["hold", "take", "release"];
 const flagBits = { transferable: 1, membersOnly: 2, controllable: 4 };
 
 /** The kinds in the order of their numbers, each with its fields between the asset's id and the memo. */
@@ -22,10 +25,14 @@ const kinds = [
   ["refund", "recipient", "shop", "sale", "lastDay", "amount"],
   ["revoke", "holder", "sale", "lastDay", "amount"],
   ["appoint", "guardian"],
+  ...holdKinds.map((kind) => [kind]),
 ];
 
 /** The first version of the rules that has all these operations. */
 export function rulesOf(operations) {
+  if (operations.some(({ hold }) => hold)) {
+    return 4n;
+  }
   return operations.some(({ kind }) => ["refund", "revoke", "appoint"].includes(kind)) ? 3n : 2n;
 }
 
@@ -57,11 +64,52 @@ export function readDefinition(reader) {
   return { id, symbol, name, decimals, utcOffsetMinutes, cap, flags };
 }
 
+/** One side of a hold (R-O1). The asset of coins is null. */
+function readLeg(reader) {
+  const id = reader.hex(32);
+  const leg = { asset: /^0+$/.test(id) ? null : id, lastDay: readField("lastDay", reader), amount: reader.number(8) };
+  const isLasting = leg.lastDay === Infinity;
+  if (leg.asset ? leg.amount === 0n || (!isLasting && leg.lastDay > finalDay) : !isLasting) {
+    throw new Error("no leg");
+  }
+  return leg;
+}
+
+/** An operation on a hold has no amount and no recipient, because it is no payment of its sender (R-O1, R-O2). */
+function readHold(kind, reader) {
+  const start = reader.at;
+  const [payer, payee, held, price] = [reader.take(32), reader.take(32), readLeg(reader), readLeg(reader)];
+  const deadlineMillis = Number(reader.number(8));
+  // The salt.
+  reader.take(8);
+  const memo = reader.text();
+  const id = toHex(taggedHash("rensa/hold", reader.bytes.slice(start, reader.at)));
+  if (held.amount === 0n || toHex(payer) === toHex(payee) || new TextEncoder().encode(memo).length > mostHoldMemoBytes) {
+    throw new Error("no terms");
+  }
+  const hold = { id, payer, payee, held, price: price.amount > 0n ? price : null, deadlineMillis };
+  const taken = kind === "take" ? reader.number(8) : null;
+  if (taken !== null && (taken === 0n || taken > held.amount || (hold.price && taken !== held.amount))) {
+    throw new Error("no part of the hold");
+  }
+  return { kind, hold, taken, memo };
+}
+
+/** The mon that operations take from their sender, for holds and for prices (R-O3). */
+export function coinsSpentBy(operations) {
+  const legs = operations.map(({ kind, hold }) => (kind === "hold" ? hold.held : kind === "take" && hold.price));
+  return legs.reduce((sum, leg) => (leg && !leg.asset ? sum + leg.amount : sum), 0n);
+}
+
 export function readOperations(bytes) {
   const reader = new Reader(bytes);
   const operations = [];
   while (reader.at < bytes.length) {
     const [kind, ...names] = kinds[Number(reader.number(1)) - 1];
+    if (holdKinds.includes(kind)) {
+      operations.push(readHold(kind, reader));
+      continue;
+    }
     const asset = kind === "define" ? readDefinition(reader).id : reader.hex(32);
     const fields = Object.fromEntries(names.map((name) => [name, readField(name, reader)]));
     operations.push({ kind, asset, ...fields, memo: reader.text() });
@@ -71,7 +119,8 @@ export function readOperations(bytes) {
 
 /** The ids of the assets that operations name, in the order of their first mention. */
 export function assetsOf(operations) {
-  return [...new Set(operations.map(({ asset }) => asset))];
+  const named = operations.flatMap(({ asset, hold }) => (hold ? [hold.held.asset, hold.price?.asset] : [asset]));
+  return [...new Set(named.filter(Boolean))];
 }
 
 function between(before, after) {

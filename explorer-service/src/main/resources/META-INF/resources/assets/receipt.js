@@ -3,7 +3,7 @@
 import { toAddress } from "./address.js";
 import { fromHex, join, number, Reader, toHex } from "./bytes.js";
 import { sha256, taggedHash, verify, verifyEcdsa } from "./libraries/noble.min.js";
-import { assetsOf, periodsOf, readDefinition, readOperations, rulesOf } from "./operations.js";
+import { assetsOf, coinsSpentBy, periodsOf, readDefinition, readOperations, rulesOf } from "./operations.js";
 
 const zeroKey = "00".repeat(32);
 const mostValidators = 63;
@@ -89,7 +89,11 @@ function readPayment(reader) {
 function readAssetBody(reader) {
   const fee = reader.number(8);
   reader.number(8);
-  return { fee, operations: readOperations(reader.take(Number(reader.number(2)))) };
+  const operations = readOperations(reader.take(Number(reader.number(2))));
+  if (fee + coinsSpentBy(operations) >= 2n ** 63n) {
+    throw new Error("too many coins");
+  }
+  return { fee, operations };
 }
 
 /** The policy of a joint account, and who has signed (docs/reference/protocol-joint.md, R-J1 to R-J3). */

@@ -113,11 +113,38 @@ function operationOf(operation, asset, network) {
   return copyOf("operation", { ...texts, title: texts.amount ?? asset.symbol }, words);
 }
 
+/** The title names what is reserved, taken or released. Only a take says that something was paid. */
+function holdOf({ kind, hold, taken, memo }, assetOf, network) {
+  const { held, price } = hold;
+  const write = (leg, units) => quantity(units, assetOf(leg) ?? { decimals: coinDecimals, symbol: network.coinSymbol });
+  const lastDayOf = (leg) => (Number.isFinite(leg?.lastDay) ? date(leg.lastDay) : "");
+  const asked = kind === "release" ? null : price;
+  const rest = kind === "hold" ? 0n : held.amount - (taken ?? 0n);
+  const texts = {
+    title: write(held, taken ?? held.amount),
+    payer: toAddress(network.addressPrefix, hold.payer),
+    payee: toAddress(network.addressPrefix, hold.payee),
+    lastDay: lastDayOf(held),
+    name: assetOf(held)?.name,
+    id: held.asset,
+    price: asked && write(asked, asked.amount),
+    priceLastDay: lastDayOf(asked),
+    priceName: asked && assetOf(asked)?.name,
+    priceId: asked?.asset,
+    returned: rest > 0n ? write(held, rest) : "",
+    deadline: kind === "hold" ? time(hold.deadlineMillis) : "",
+    memo,
+    hold: hold.id,
+  };
+  return copyOf("hold", texts, [kind === "take" && price ? "exchange" : kind]);
+}
+
 function fillAssets({ operations, periods, definitions }, network) {
   const assetOf = ({ asset }) => definitions.find(({ id }) => id === asset);
   const statementOf = (period, asset) => copyOf("statement", { ...textsOf(period, asset, network), zone: zone(asset) }, []);
   document.getElementById("statements").replaceChildren(...periods.map((each) => statementOf(each, assetOf(each))));
-  document.getElementById("operations").replaceChildren(...operations.map((each) => operationOf(each, assetOf(each), network)));
+  const sectionOf = (each) => (each.hold ? holdOf(each, assetOf, network) : operationOf(each, assetOf(each), network));
+  document.getElementById("operations").replaceChildren(...operations.map(sectionOf));
   document.getElementById("backing").hidden = !operations.some(({ kind }) => kind === "certify");
 }
 

@@ -10,6 +10,10 @@ import static dev.rensa.explorer.fixture.VotingNetwork.MEMO;
 import static dev.rensa.explorer.fixture.VotingNetwork.PAYMENT;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.HashMap;
+import java.util.Map;
+import dev.rensa.explorer.fixture.Market;
+import dev.rensa.explorer.fixture.TestNetwork;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.ColorScheme;
@@ -198,6 +202,50 @@ class VerifyBrowserTest extends BrowserStories {
         japanese.navigate("/tx/" + VotingNetwork.JOINT_PAYMENT.id());
         Browser.picture(japanese, "joint-payment-ja", true);
         Browser.mustBeOpenToAll(japanese);
+    }
+
+    @Test
+    void shouldAgreeWithTheOtherVerifiersOnHoldsAndShowBothLegs() throws IOException {
+        Path folder = Path.of("../libs/protocol/src/test/resources/vectors/holds");
+        List<String> rows = Files.readAllLines(folder.resolve("verdicts.csv"));
+        Page page = browser.desk();
+        page.navigate("/verify");
+        choose(page, "#genesis", Files.readString(folder.resolve("genesis.json")));
+
+        Map<String, String> shown = new HashMap<>();
+        for (String row : rows.subList(1, rows.size())) {
+            String[] cells = row.split(",", -1);
+            choose(page, "#receipt", Files.readString(folder.resolve(cells[0] + ".json")));
+            assertThat(page.locator(VERDICT).getAttribute("data-outcome"))
+                    .as(row)
+                    .isEqualTo(Boolean.parseBoolean(cells[1]) ? "valid" : "invalid");
+            shown.put(cells[0], page.locator(VERDICT).innerText().replaceAll("\\s+", " "));
+        }
+
+        assertThat(shown.get("hold")).contains("Hold 300 RNS Reserved, not paid.", "Deadline");
+        assertThat(shown.get("offer")).contains("not paid", "Price asked 5 RNS").doesNotContain("Price paid");
+        assertThat(shown.get("partial-take")).contains("Take 240 RNS", "Returned 60 RNS");
+        assertThat(shown.get("points-exchange")).contains("Exchange 300 POINT", "Price paid 120.5 MILE");
+        assertThat(shown.get("release")).contains("Release 2 RNS Nothing was paid.").doesNotContain("Price");
+        choose(page, "#receipt", Files.readString(folder.resolve("several.json")));
+        Browser.picture(page, "verify-holds", true);
+        Browser.mustBeOpenToAll(page);
+    }
+
+    @Test
+    void shouldLeadFromAnAccountToItsHoldAndItsTransaction() {
+        for (Page page : List.of(browser.desk("ja", ColorScheme.DARK), browser.phone())) {
+            int width = page.viewportSize().width;
+            page.navigate("/address/" + TestNetwork.address(Market.PARTNER));
+            for (String link : List.of("#holds a.main", "#hold a.main", ".operations a[href*='/hold/']")) {
+                assertThat(page.locator(link)).isVisible();
+                assertThat(page.evaluate("document.documentElement.scrollWidth")).isEqualTo(width);
+                Browser.picture(page, "hold-" + width + "-" + link.replaceAll("\\W", ""), true);
+                Browser.mustBeOpenToAll(page);
+                page.locator(link).click();
+            }
+            assertThat(page.locator("#hold .identity")).containsText(Market.OPEN.id().toHex());
+        }
     }
 
     private static String sample(String name) throws IOException {

@@ -28,8 +28,11 @@ final class ProvenContent {
             "certify",
             "refund",
             "revoke",
-            "appoint");
-    private static final List<String> KINDS_OF_RULES_3 = KINDS.subList(KINDS.indexOf("refund"), KINDS.size());
+            "appoint",
+            "hold",
+            "take",
+            "release");
+    private static final List<String> KINDS_OF_RULES_3 = List.of("refund", "revoke", "appoint");
     private static final String NO_SALE = "0".repeat(64);
     private static final int MAX_OPERATIONS = 100;
     private static final int MAX_MEMO_BYTES = 256;
@@ -63,8 +66,10 @@ final class ProvenContent {
         return json;
     }
 
-    static boolean needsRules3(JsonObject content) {
-        return content.list("operations", it -> it.text("kind")).stream().anyMatch(KINDS_OF_RULES_3::contains);
+    /** Whether a version of the rules has all its operations. */
+    static boolean fitsRules(JsonObject content, long rules) {
+        return content.list("operations", it -> it.text("kind")).stream()
+                .noneMatch(kind -> (rules < 3 && KINDS_OF_RULES_3.contains(kind)) || (rules < 4 && ProvenHold.KINDS.contains(kind)));
     }
 
     private JsonObject transaction(long version, byte[] bytes) {
@@ -91,6 +96,7 @@ final class ProvenContent {
                     .with("fee", in.u64())
                     .with("validUntilMillis", in.u64())
                     .with("operations", operations(new ProofBytes(in.sized16())));
+            ProvenHold.requireSum(json.number("fee"), json.list("operations", it -> it));
         }
         byte[] digest = ProofBytes.tagged("rensa/transaction", ProofBytes.unhex(network.hash()), in.since(0));
         if (isJoint) {
@@ -110,18 +116,27 @@ final class ProvenContent {
             long number = in.unsigned(1);
             ProofBytes.require(number >= 1 && number <= KINDS.size(), "an operation is unknown to this library");
             ProofBytes.require(operations.size() < MAX_OPERATIONS, "the transaction has too many operations");
-            operations.add(operation(KINDS.get((int) number - 1), in).with("memo", in.text16(MAX_MEMO_BYTES)));
+            String kind = KINDS.get((int) number - 1);
+            operations.add(ProvenHold.KINDS.contains(kind)
+                    ? new ProvenHold(network, this::mention).read(kind, in)
+                    : operation(kind, in).with("memo", in.text16(MAX_MEMO_BYTES)));
         }
         return operations;
     }
 
-    private JsonObject operation(String kind, ProofBytes in) {
-        String asset = kind.equals("define") ? definition(in).text("id") : ProofBytes.hex(in.hash32());
+    /** Notes that an operation names an asset, and returns its definition. */
+    private JsonObject mention(String asset) {
         JsonObject definition = definitions.get(asset);
         if (definition == null) {
             throw new IllegalArgumentException("its definitions are not those of the transaction's assets");
         }
         mentioned.add(asset);
+        return definition;
+    }
+
+    private JsonObject operation(String kind, ProofBytes in) {
+        String asset = kind.equals("define") ? definition(in).text("id") : ProofBytes.hex(in.hash32());
+        JsonObject definition = mention(asset);
         JsonObject json = JsonObject.EMPTY
                 .with("kind", kind)
                 .with("asset", asset)
@@ -171,7 +186,7 @@ final class ProvenContent {
     }
 
     /** Null stands for "never". */
-    private static @Nullable String day(ProofBytes in) {
+    static @Nullable String day(ProofBytes in) {
         long day = in.unsigned(4);
         ProofBytes.require(day <= LAST_DAY || day == Integer.MAX_VALUE, "a day is out of range");
         return day == Integer.MAX_VALUE ? null : LocalDate.ofEpochDay(day).toString();

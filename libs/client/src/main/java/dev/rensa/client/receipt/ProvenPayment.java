@@ -66,7 +66,7 @@ public record ProvenPayment(JsonObject json) {
         return json.findText("recipient");
     }
 
-    /** The coins; zero if it has operations. */
+    /** The coins; zero if it has operations, also if these move the coins of a hold. */
     public Coins coins() {
         return Coins.ofMon(json.number("amount"));
     }
@@ -81,7 +81,10 @@ public record ProvenPayment(JsonObject json) {
         return json.findText("memo").orElse("");
     }
 
-    /** Its operations on assets, one for each lot. All of them succeeded. */
+    /**
+     * Its operations on assets, one for each lot, and on holds. All of them succeeded. The kind {@code hold} only reserves
+     * an amount: a {@code take} proves that the payee was paid, and has paid the price if there is one.
+     */
     public List<OperationDetails> operations() {
         return json.list("operations", OperationDetails::new);
     }

@@ -109,7 +109,7 @@ public final class ReceiptVerifier {
         ProofBytes.require(
                 block.rules() >= 4 || !content.has("joint"), "the rules of its block have no joint accounts");
         ProofBytes.require(
-                block.rules() >= 3 || !ProvenContent.needsRules3(content),
+                ProvenContent.fitsRules(content, block.rules()),
                 "the rules of its block lack one of its operations");
         ProofBytes.require(
                 root(transaction, receipt.texts("path")).equals(block.transactionsRoot()),

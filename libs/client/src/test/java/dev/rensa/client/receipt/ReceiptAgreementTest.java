@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.assertj.core.api.Assertions.tuple;
 
+import dev.rensa.protocol.transaction.HoldOperation;
+import java.util.stream.Stream;
+import dev.rensa.client.json.JsonObject;
 import dev.rensa.client.amount.Quantity;
 import dev.rensa.protocol.api.JointView;
 import dev.rensa.protocol.api.asset.OperationView;
@@ -154,6 +157,34 @@ class ReceiptAgreementTest {
         assertThat(verifier.verify(joint("payment")).signers()).hasSize(2).isEqualTo(expected.signers());
         assertThat(verifier.verify(joint("statement")).statements().get(0).issued())
                 .isEqualTo(Quantity.of("200", "POINT"));
+    }
+
+    @ParameterizedTest
+    @CsvFileSource(files = "../protocol/src/test/resources/vectors/holds/verdicts.csv", numLinesToSkip = 1)
+    void shouldAgreeOnHolds(String name, boolean valid) {
+        assertThat(verdict(hold("genesis"), hold(name), null)).isEqualTo(valid);
+    }
+
+    @Test
+    void shouldProveBothLegsOfAnExchangeAndNoPaymentForAHold() throws InvalidReceiptException {
+        ReceiptVerifier verifier = ReceiptVerifier.of(hold("genesis"));
+        ProvenPayment placed = verifier.verify(hold("hold"));
+        JsonObject part = verifier.verify(hold("partial-take")).operations().get(0).json();
+        JsonObject exchange = verifier.verify(hold("points-exchange")).operations().get(0).json();
+        AssetTransaction signed = (AssetTransaction) Receipt.parse(hold("points-exchange")).transaction();
+
+        assertThat(placed.recipient()).isEmpty();
+        assertThat(placed.coins().mon()).isZero();
+        assertThat(placed.operations().get(0).kind()).isEqualTo("hold");
+        assertThat(placed.operations().get(0).json().names()).doesNotContain("recipient", "amount", "quantity", "taken");
+        assertThat(part.object("taken").text("coins")).isEqualTo("240");
+        assertThat(part.object("hold").object("held").text("coins")).isEqualTo("300");
+        assertThat(Stream.of(exchange.object("taken"), exchange.object("hold").object("price")))
+                .map(leg -> Quantity.of(leg.text("quantity"), leg.text("symbol")))
+                .containsExactly(Quantity.of("300", "POINT"), Quantity.of("120.5", "MILE"));
+        assertThat(exchange.object("hold").text("id"))
+                .isEqualTo(((HoldOperation) signed.operations().get(0)).terms().id().toHex());
+        assertThat(verifier.verify(hold("several")).statements()).isEmpty();
     }
 
     @Test
@@ -372,6 +403,10 @@ class ReceiptAgreementTest {
 
     private static String asset(String name) {
         return read(VECTORS + "assets/" + name + ".json");
+    }
+
+    private static String hold(String name) {
+        return read(VECTORS + "holds/" + name + ".json");
     }
 
     private static String joint(String name) {
