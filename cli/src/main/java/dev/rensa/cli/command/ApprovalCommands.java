@@ -1,5 +1,6 @@
 package dev.rensa.cli.command;
 
+import dev.rensa.client.ApprovalDesk;
 import dev.rensa.client.view.OperationDetails;
 import dev.rensa.client.view.HoldAmount;
 import dev.rensa.cli.session.NameBook;
@@ -43,9 +44,12 @@ public final class ApprovalCommands {
             footer = "approval approve ID")
     static void approve(@Parameters(paramLabel = "ID", description = ID) String id, @Mixin WalletSession session) {
         Terminal terminal = session.terminal();
-        table(List.of(session.rensa().approvals().get(id)), session).lines().forEach(terminal::note);
+        ApprovalDesk desk = session.rensa().approvals();
+        PaymentApproval request = desk.get(id);
+        table(List.of(request), session).lines().forEach(terminal::note);
         terminal.confirm("Approve this?");
-        PaymentApproval approval = session.rensa().approvals().approve(id);
+        boolean isHold = request.operations().stream().anyMatch(each -> each.hold().isPresent());
+        PaymentApproval approval = isHold ? desk.approveHold(id) : desk.approve(id);
         terminal.result(approval.json());
         terminal.say("Approved."
                 + approval.paymentId()

@@ -38,8 +38,15 @@ public final class ApprovalDesk {
 
     /** Approves somebody else's request, which then becomes a payment. It needs the role approver. */
     public PaymentApproval approve(String id) {
-        return new PaymentApproval(
-                calls.http.json(HttpCall.of("POST", "approvals", id, "approve").query("kind", "assets")));
+        return approve(id, "assets");
+    }
+
+    /**
+     * The same for a request whose operation has a {@code hold()}. The wallet refuses {@link #approve} for it, because a
+     * program that reads only recipients and quantities does not see what a hold or its price pays.
+     */
+    public PaymentApproval approveHold(String id) {
+        return approve(id, "holds");
     }
 
     /** Refuses a request. It needs the role approver. */
@@ -50,6 +57,11 @@ public final class ApprovalDesk {
     /** Withdraws one's own request. */
     public PaymentApproval withdraw(String id) {
         return decide(id, "withdraw");
+    }
+
+    private PaymentApproval approve(String id, String kind) {
+        return new PaymentApproval(
+                calls.http.json(HttpCall.of("POST", "approvals", id, "approve").query("kind", kind)));
     }
 
     private PaymentApproval decide(String id, String decision) {
