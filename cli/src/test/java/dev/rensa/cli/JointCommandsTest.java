@@ -84,6 +84,8 @@ class JointCommandsTest {
 
         node.on("POST /transactions", 502, "{}");
         assertThat(run("submit ~/pay" + ACCOUNT, "").status()).isEqualTo(4);
+        node.on("POST /transactions", "{}");
+        assertThat(run("submit ~/pay" + ACCOUNT, "").status()).isEqualTo(4);
         node.on("POST /transactions", 409, "{'code':'replacement-fee-too-low'}");
         assertThat(run("submit ~/pay --timeout 0" + ACCOUNT, "").status()).isEqualTo(4);
         node.on("POST /transactions", 422, "{'code':'insufficient-funds'}");

@@ -46,14 +46,20 @@ record JointSubmission(Proposal proposal, NodeSession session) {
         NodeSession.Reached node = session.reach().getFirst();
         try (var _ = session.terminal().progress("Waiting for the proposal")) {
             return node.withJointLedger(ledger -> ledger.submit(proposal, patience));
+        } catch (IllegalArgumentException unreadable) {
+            throw unanswered(node);
         } catch (CommandFailure failure) {
             if (failure.status() == ExitStatus.UNAVAILABLE) {
-                throw open("no-answer", node.name() + " does not answer, and may have got the proposal." + REPEAT);
+                throw unanswered(node);
             }
             throw CommandFailure.refused(
                     failure.code(),
                     failure.getMessage() + " The signatures stay valid: submit the proposal later, or cancel it.");
         }
+    }
+
+    private static CommandFailure unanswered(NodeSession.Reached node) {
+        return open("no-answer", node.name() + " gives no usable answer, and may have got the proposal." + REPEAT);
     }
 
     private static CommandFailure never(String code, String cause, Submission submission) {

@@ -1,7 +1,6 @@
 package dev.rensa.cli.command;
 
 import dev.rensa.cli.session.ArgumentTypes;
-import dev.rensa.client.amount.Coins;
 import dev.rensa.client.amount.Quantity;
 import dev.rensa.client.request.Operation;
 import java.math.BigDecimal;
@@ -36,11 +35,7 @@ final class ProposeCommands {
                     String symbol,
             @Option(names = "--to", required = true, paramLabel = "ADDRESS", description = "the payee") String to,
             @Mixin Proposing proposing) {
-        if (symbol == null) {
-            proposing.pay(Coins.of(amount), to);
-        } else {
-            proposing.perform(Operation.transfer(quantity(amount, symbol), to));
-        }
+        proposing.pay(amount, symbol == null ? null : asset(symbol), to);
     }
 
     @Command(

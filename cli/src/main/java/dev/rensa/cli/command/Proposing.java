@@ -4,6 +4,7 @@ import dev.rensa.cli.session.NodeSession;
 import dev.rensa.cli.terminal.CommandFailure;
 import dev.rensa.cli.terminal.Terminal;
 import dev.rensa.client.amount.Coins;
+import dev.rensa.client.amount.Quantity;
 import dev.rensa.client.joint.JointAccount;
 import dev.rensa.client.joint.Proposal;
 import dev.rensa.client.joint.ProposalOrder;
@@ -43,12 +44,19 @@ public final class Proposing {
         this.session = session;
     }
 
-    void pay(Coins coins, String recipient) {
-        write(order -> order.pay(coins, recipient, memo));
+    /** Takes null or the coin's symbol for coins. */
+    void pay(BigDecimal amount, @Nullable String symbol, String recipient) {
+        JointAccount payer = account.read(session.terminal());
+        propose(
+                payer,
+                order -> symbol == null || symbol.equalsIgnoreCase(payer.coinSymbol())
+                        ? order.pay(Coins.of(amount), recipient, memo)
+                        : order.perform(Operation.transfer(new Quantity(amount, symbol), recipient)
+                                .memo(memo)));
     }
 
     void perform(Operation operation) {
-        write(order -> order.perform(operation.memo(memo)));
+        propose(account.read(session.terminal()), order -> order.perform(operation.memo(memo)));
     }
 
     void cancel(Path file) {
@@ -60,8 +68,8 @@ public final class Proposing {
         session.terminal().say("Until it is final, enough signatures can still carry out " + file + ".");
     }
 
-    private void write(Function<ProposalOrder, Proposal> content) {
-        Proposal proposal = write(account.read(session.terminal()), content);
+    private void propose(JointAccount payer, Function<ProposalOrder, Proposal> content) {
+        Proposal proposal = write(payer, content);
         session.terminal().say("While it is open, a further proposal needs --nonce " + (proposal.nonce() + 1) + ".");
     }
 

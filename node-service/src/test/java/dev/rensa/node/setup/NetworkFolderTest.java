@@ -38,6 +38,7 @@ class NetworkFolderTest {
                         genesis,
                         Optional.of(new InstallationSecrets(1, new SecureRandom())),
                         Optional.empty(),
+                        Optional.empty(),
                         Optional.empty());
 
         assertThat(said.getLast()).contains("kubectl create -f " + directory.resolve("genesis-parts.yaml"));

@@ -30,7 +30,6 @@ final class Delivery {
 
     private static final Duration PAUSE = Duration.ofMillis(250);
     private static final int PAGE_BLOCKS = 100;
-    private static final int NOT_FOUND = 404;
 
     /** Another transaction has the nonce, or is about to get it. It may be this proposal. */
     private static final Set<String> RIVALS = Set.of("nonce-too-low", "replacement-fee-too-low", "already-known");
@@ -44,6 +43,8 @@ final class Delivery {
     /** Whether the node has got the transaction first from this submission. */
     private boolean isFirst;
 
+    private boolean mayBePaid;
+
     Delivery(Function<HttpCall, JsonObject> node, Proposal proposal, Duration patience) {
         this.node = node;
         this.proposal = proposal;
@@ -51,10 +52,24 @@ final class Delivery {
         this.patience = patience;
     }
 
+    /** Once the node has taken the transaction, no later refusal means that it is unpaid. */
     Submission run() {
+        try {
+            return deliver();
+        } catch (RefusalException refusal) {
+            if (!mayBePaid) {
+                throw refusal;
+            }
+            return open(Outcome.NOT_FINAL);
+        }
+    }
+
+    private Submission deliver() {
         JsonObject state = node.apply(HttpCall.get("accounts", address));
         while (state.number("nextNonce") <= proposal.nonce()) {
-            if (sendAndSeeQueued() || state.number("pendingNextNonce") < proposal.nonce()) {
+            boolean isQueued = sendAndSeeQueued();
+            mayBePaid = true;
+            if (isQueued || state.number("pendingNextNonce") < proposal.nonce()) {
                 return open(Outcome.QUEUED);
             }
             if (!pause()) {
@@ -149,9 +164,6 @@ final class Delivery {
         try {
             return Optional.of(node.apply(call));
         } catch (RefusalException refusal) {
-            if (refusal.status() != NOT_FOUND) {
-                throw refusal;
-            }
             return Optional.empty();
         }
     }

@@ -114,6 +114,11 @@ public final class JointAccount {
         return network.hash();
     }
 
+    /** The symbol of the network's coin. */
+    public String coinSymbol() {
+        return genesis.text("coinSymbol");
+    }
+
     /** Its signers, and how many must sign. */
     public JointPolicy policy() {
         return policy;

@@ -105,7 +105,7 @@ public final class ProposalOrder {
         JsonObject state = node.apply(HttpCall.get("accounts", account.address()));
         if (nonce != null && nonce < state.number("nextNonce")) {
             throw new JointException(
-                    "nonce-used",
+                    "nonce-too-low",
                     "The nonce " + nonce + " is used already, and the next one is " + state.number("nextNonce")
                             + ". Submitting a proposal with a used nonce tells what became of it.");
         }

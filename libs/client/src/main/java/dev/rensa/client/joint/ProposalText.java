@@ -174,8 +174,7 @@ final class ProposalText {
     }
 
     private String coins(long mon) {
-        return number(Coins.ofMon(mon).value()) + " "
-                + String.join("", escape(account.genesis().text("coinSymbol")));
+        return number(Coins.ofMon(mon).value()) + " " + String.join("", escape(account.coinSymbol()));
     }
 
     private static String number(BigDecimal value) {

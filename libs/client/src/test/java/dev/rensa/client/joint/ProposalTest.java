@@ -8,9 +8,11 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import dev.rensa.client.amount.Coins;
 import dev.rensa.client.amount.Quantity;
 import dev.rensa.client.error.JointException;
+import dev.rensa.client.error.RefusalException;
 import dev.rensa.client.json.JsonObject;
 import dev.rensa.client.request.NewAsset;
 import dev.rensa.client.request.Operation;
+import dev.rensa.fixture.Patience;
 import dev.rensa.protocol.address.Address;
 import dev.rensa.protocol.asset.AssetDefinition;
 import dev.rensa.protocol.asset.AssetFlag;
@@ -36,6 +38,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 
@@ -243,7 +246,7 @@ class ProposalTest {
         assertThat(treasury.ledger.submit(ready, Duration.ZERO).outcome()).isEqualTo(Submission.Outcome.NOT_FINAL);
 
         treasury.nextNonce(1);
-        assertThat(code(() -> treasury.propose().cancel(ready))).isEqualTo("nonce-used");
+        assertThat(code(() -> treasury.propose().cancel(ready))).isEqualTo("nonce-too-low");
         assertThat(treasury.ledger.submit(ready, Duration.ZERO).outcome()).isEqualTo(Submission.Outcome.UNKNOWN);
 
         treasury.on("GET /transactions/" + id, "{'id':'" + id + "','block':'00','final':true}");
@@ -252,6 +255,22 @@ class ProposalTest {
             treasury.on("GET /transactions/" + id + "/receipt", receipt);
             assertThat(treasury.ledger.submit(ready, Duration.ZERO).outcome()).isEqualTo(Submission.Outcome.UNKNOWN);
         }
+    }
+
+    @Test
+    void shouldLeaveTheOutcomeOpenIfARefusalFollowsTheAcceptance() {
+        AtomicInteger sent = new AtomicInteger();
+        JointLedger ledger = JointLedger.over(call -> {
+            if (sent.get() > 0) {
+                throw new RefusalException(403, "", "a proxy refuses", -1);
+            }
+            sent.addAndGet(call.method().equals("POST") ? 1 : 0);
+            return treasury.answer(call);
+        });
+        treasury.on("POST /transactions", "{'state':'pending'}");
+
+        assertThat(ledger.submit(signed(payment, 0, 1), Patience.BOUND).outcome())
+                .isEqualTo(Submission.Outcome.NOT_FINAL);
     }
 
     private static Transaction decode(Proposal proposal) {

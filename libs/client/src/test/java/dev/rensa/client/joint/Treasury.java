@@ -1,6 +1,7 @@
 package dev.rensa.client.joint;
 
 import dev.rensa.client.error.RefusalException;
+import dev.rensa.client.http.HttpCall;
 import dev.rensa.client.json.JsonObject;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PrivateKey;
@@ -30,13 +31,7 @@ final class Treasury {
 
     private final Map<String, String> answers = new HashMap<>();
 
-    final JointLedger ledger = JointLedger.over(call -> {
-        String answer = answers.get(call.toString());
-        if (answer == null) {
-            throw new RefusalException(404, "not-found", call.toString(), -1);
-        }
-        return JsonObject.parse(answer);
-    });
+    final JointLedger ledger = JointLedger.over(this::answer);
 
     Treasury() {
         on("GET /status", "{'networkHash':'" + network + "','ledger':{'rules':4}}");
@@ -63,6 +58,14 @@ final class Treasury {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    JsonObject answer(HttpCall call) {
+        String answer = answers.get(call.toString());
+        if (answer == null) {
+            throw new RefusalException(404, "not-found", call.toString(), -1);
+        }
+        return JsonObject.parse(answer);
     }
 
     /** Takes JSON with single quotes. */
