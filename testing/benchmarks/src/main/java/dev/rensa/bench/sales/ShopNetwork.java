@@ -1,5 +1,6 @@
 package dev.rensa.bench.sales;
 
+import dev.rensa.protocol.block.RulesVersion;
 import dev.rensa.bench.database.BenchPostgres;
 import dev.rensa.bench.database.DistantPostgres;
 import dev.rensa.bench.database.ServiceTables;
@@ -61,7 +62,8 @@ final class ShopNetwork implements AutoCloseable {
     /** Starts everything, and creates shops and customers. */
     ShopNetwork(Version version, SalesPlan.Store database, Variant variant, Path directory, int customers) {
         this.version = version;
-        network = new DefaultNetwork(directory, VALIDATORS, List.of(), Map.of());
+        // The last release must be able to run the network too.
+        network = new DefaultNetwork(directory, VALIDATORS, List.of(), Map.of(), "--rules=" + RulesVersion.REFUNDS);
         postgres = database == SalesPlan.Store.SQLITE ? Optional.empty() : Optional.of(new BenchPostgres(directory));
         postgres.ifPresent(server -> settings.putAll(server.settings("wallet")));
         distant =

@@ -1,5 +1,6 @@
 package dev.rensa.network.released;
 
+import dev.rensa.protocol.block.RulesVersion;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -37,7 +38,7 @@ class OlderNodeIT {
         Path tooOld = ReleasedCheckout.namedBy("released.before-last.checkout", "./rensa test upgrade");
         Path previous = ReleasedCheckout.namedBy("released.last.checkout", "./rensa test upgrade");
         Genesis genesis = TestGenesis.ofValidators(
-                "older", 1, 100, Block.MAX_TRANSACTION_BYTES / 8, List.of(new FundedAccount(0)));
+                "older", 1, 100, Block.MAX_TRANSACTION_BYTES / 8, List.of(new FundedAccount(0)), RulesVersion.REFUNDS);
         try (LocalNetwork network = LocalNetwork.ofValidators(directory, 1, 1, genesis, Map.of());
                 LocalWallet wallet = new LocalWallet(network, "wallet", Map.of());
                 LocalExplorer explorer = new LocalExplorer(network, "explorer", Map.of())) {
