@@ -2,7 +2,6 @@ package dev.rensa.cli.command;
 
 import java.util.Optional;
 import dev.rensa.cli.session.ArgumentTypes;
-import dev.rensa.client.amount.Coins;
 import dev.rensa.client.amount.Quantity;
 import dev.rensa.client.request.Operation;
 import java.math.BigDecimal;
@@ -38,11 +37,7 @@ final class ProposeCommands {
                     String symbol,
             @Option(names = "--to", required = true, paramLabel = "ADDRESS", description = "the payee") String to,
             @Mixin Proposing proposing) {
-        if (symbol == null) {
-            proposing.pay(Coins.of(amount), to);
-        } else {
-            proposing.perform(Operation.transfer(quantity(amount, symbol), to));
-        }
+        proposing.pay(amount, symbol == null ? null : asset(symbol), to);
     }
 
     @Command(
