@@ -1,5 +1,7 @@
 package dev.rensa.wallet.api;
 
+import dev.rensa.wallet.fixture.Rounds;
+import java.util.stream.Stream;
 import dev.rensa.protocol.address.Address;
 import dev.rensa.protocol.money.Amount;
 import dev.rensa.wallet.fixture.AssetSteps;
@@ -42,6 +44,7 @@ class HoldsApiTest {
         hotel = WalletSteps.wallet("hotel");
         chain.fund(Address.parse(address(cafe), "rns").key(), Amount.ofCoins(6).mon());
         chain.fund(Address.parse(address(hotel), "rns").key(), Amount.ofCoins(5).mon());
+        Rounds.await().until(() -> Stream.of(cafe, hotel).allMatch(id -> get("/wallets/" + id).getLong("balance") > 0));
         today = LocalDate.ofInstant(Instant.ofEpochMilli(chain.timeMillis()), ZoneOffset.UTC);
         AssetSteps.carryOut(cafe, chain, "{'kind':'define','definition':{'symbol':'%s'}}".formatted(points),
                 issue(100, today.plusDays(2).toString()), issue(150, today.plusDays(60).toString()), issue(250, "never"));

@@ -39,7 +39,10 @@ final class HoldBench implements AutoCloseable {
     private final TransferSubmitter submitter;
 
     HoldBench(TestDatabase database, Path directory, FakeChain chain) {
-        wallet = new WalletBench(database, directory, chain, List.of(new FakeNode("own", chain)), store -> store, clock);
+        FakeNode node = new FakeNode("own", chain);
+        // A gap filler would otherwise pay a fee, which no story is about.
+        node.setNextFee(0);
+        wallet = new WalletBench(database, directory, chain, List.of(node), store -> store, clock);
         Nodes nodes = wallet.nodes();
         Assets assets = new Assets(nodes);
         Holds holds = new Holds(nodes, assets);
