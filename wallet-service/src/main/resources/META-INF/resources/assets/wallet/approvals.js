@@ -4,15 +4,16 @@ import { explain, get, post, query } from "./api.js";
 import { asRequested, fillOperations, sizesOf, summaryOf } from "./asset/operations.js";
 import { announce, ask, copy, fillList, once, say, setText, setTime } from "./dom.js";
 import { fillAddress } from "./facts.js";
+import { holdTitleOf } from "./hold/operations.js";
 import { requested, sentence, show, showAll } from "./money.js";
 import { getNamed, nameOf, titlesOf } from "./names.js";
 import { everything, status, symbol } from "./network.js";
 
-/** The question before each decision, and the message after it. */
+/** The question before each decision on a payment and on a hold, and the message after it. */
 const DECISIONS = {
-  approve: ["approveAsk", "approved"],
-  refuse: ["refuseAsk", "refused"],
-  withdraw: ["withdrawAsk", "withdrawn"],
+  approve: ["approveAsk", "approveRequestAsk", "approved"],
+  refuse: ["refuseAsk", "refuseRequestAsk", "refused"],
+  withdraw: ["withdrawAsk", "withdrawAsk", "withdrawn"],
 };
 
 export async function loadWaiting() {
@@ -54,7 +55,7 @@ function fillItem(item, approval) {
   item.toRow.hidden = Boolean(approval.operations);
   if (approval.operations) {
     showAll(item.amount, sizesOf(approval.operations));
-    fillOperations(item.operations, asRequested(approval.operations), { memo: transfer.memo });
+    fillOperations(item.operations, asRequested(approval.operations), { memo: transfer.memo, deciding: true });
   } else {
     show(item.amount, requested(transfer), symbol());
     fillAddress(item.to, transfer.recipient);
@@ -96,14 +97,14 @@ function detailOf({ transfer, operations }, doubtful) {
 async function decideOn(decision, item, approval, parts, refresh) {
   await once(item[decision], async () => {
     const doubtful = decision === "approve" && approval.restored;
-    const [question, done] = DECISIONS[decision];
+    const [question, ofRequest, done] = DECISIONS[decision];
     const detail = detailOf(approval, doubtful);
-    if (!(await ask(say(question), detail, say(decision)))) {
+    if (!(await ask(say(holdTitleOf(approval) ? ofRequest : question), detail, say(decision)))) {
       return;
     }
     parts.error.replaceChildren();
     try {
-      const kind = decision === "approve" && approval.operations && "assets";
+      const kind = decision === "approve" && approval.operations && (holdTitleOf(approval) ? "holds" : "assets");
       await post(`/approvals/${encodeURIComponent(approval.id)}/${decision}${query({ unpaid: doubtful || "", kind: kind || "" })}`);
       announce(say(done));
     } catch (failure) {

@@ -13,10 +13,25 @@ const TAKEN = ["idempotency-key-reused", "order-taken", "order-undone", "order-p
 /** The wallet gives these refusals only after it has looked for the idempotency key or the order number. */
 const AFTER_KEY_LOOKUP = [
   ...TAKEN,
-  "approval-refused", "approval-needed", "transfer-limit", "day-limit", "till-limit", "recipient-not-allowed",
-  "insufficient-funds", "account-frozen", "not-member", "cap-exceeded", "last-day-passed", "symbol-taken",
-  "not-issuer", "not-transferable", "not-controllable", "card-revoked",
-  "refund-above-sale", "refunded-elsewhere", "sale-failed",
+  "approval-refused",
+  "approval-needed",
+  "transfer-limit",
+  "day-limit",
+  "till-limit",
+  "recipient-not-allowed",
+  "insufficient-funds",
+  "account-frozen",
+  "not-member",
+  "cap-exceeded",
+  "last-day-passed",
+  "symbol-taken",
+  "not-issuer",
+  "not-transferable",
+  "not-controllable",
+  "card-revoked",
+  "refund-above-sale",
+  "refunded-elsewhere",
+  "sale-failed",
 ];
 
 /** These refusals concern the caller or the service, and not what was asked for. */

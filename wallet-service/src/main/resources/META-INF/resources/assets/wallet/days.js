@@ -1,5 +1,5 @@
 // Days are dates such as 2027-03-31. The present is the ledger's time, which a test network can move ahead.
-import { status } from "./network.js";
+import { ledgerTime } from "./network.js";
 
 const DAY_MILLIS = 86_400_000;
 const language = document.documentElement.lang === "en" ? "en-GB" : document.documentElement.lang;
@@ -11,7 +11,7 @@ export const ZONE = new Intl.DateTimeFormat().resolvedOptions().timeZone;
 
 /** The ledger's day in the browser's time zone. */
 export function today() {
-  const now = new Date(status().ledgerTimeMillis ?? status().timeMillis);
+  const now = new Date(ledgerTime());
   return dayOf(Date.UTC(now.getFullYear(), now.getMonth(), now.getDate()));
 }
 

@@ -110,7 +110,7 @@ export function follow(answer) {
   const isApproval = Boolean(answer.requestedBy);
   const transferId = isApproval ? answer.transferId : answer.id;
   if (transferId) {
-    announce(repetitionOf(isApproval ? { ...answer, repeated: true } : answer) ?? say("accepted"));
+    announce(repetitionOf(isApproval ? { ...answer, repeated: true } : answer) ?? say(answer.operations?.[0]?.hold ? "requestAccepted" : "accepted"));
     location.hash = `#/transfers/${encodeURIComponent(transferId)}`;
   } else {
     const refusal = answer.restored ? say("refusedAfterRestore") : say("notApproved");

@@ -12,7 +12,11 @@ let silence;
 said.addEventListener("click", () => (said.textContent = ""));
 const relative = new Intl.RelativeTimeFormat(language, { numeric: "auto" });
 
-/** A template's copy, with its root and, by their names, the parts that wait to be filled. */
+/**
+ * A template's copy, with its root and, by their names, the parts that wait to be filled.
+ *
+ * @returns {any} the caller declares the template's parts
+ */
 export function copy(name) {
   const root = document.getElementById(name).content.firstElementChild.cloneNode(true);
   const parts = { root };

@@ -2,7 +2,19 @@
 import { copy, fillList, setShort, setText, setWhole } from "./dom.js";
 import { nameOf } from "./names.js";
 
-/** Fills a list with facts, each a name and what fills the element of its value. */
+/** @typedef {[string, (element: HTMLElement) => void]} Fact a name, and what fills the element of its value */
+
+/** @returns {Fact} */
+export function textFact(name, text) {
+  return [name, (element) => setText(element, text)];
+}
+
+/** @returns {Fact} */
+export function addressFact(name, address) {
+  return [name, (element) => fillAddress(element, address)];
+}
+
+/** Fills a list with facts. */
 export function fillFacts(list, facts) {
   fillList(list, facts, (fact) => fact[0], () => copy("item-fact"), (item, [name, fill]) => {
     setText(item.name, name);

@@ -1,12 +1,12 @@
 // The rows of a wallet's payments.
-import { asRequested, memoOf, showSummary, sumsOf } from "./asset/operations.js";
+import { memoOf, operationsOf, showSummary, sumsOf } from "./asset/operations.js";
 import { say, setOptional, setText, setTime } from "./dom.js";
 import { linkReceived, linkTransfer } from "./explorer.js";
 import { show } from "./money.js";
 import { showParty } from "./names.js";
 import { symbol } from "./network.js";
 import { showPayoutState, totalOf } from "./payouts.js";
-import { isDone, isUnpaid, showReceivedState, showState } from "./states.js";
+import { isUnpaid, showReceivedState, showState } from "./states.js";
 
 /** A payment in a block has that block's time, as it has for its recipient and in statements. */
 export function timeOfSent(sent) {
@@ -16,7 +16,7 @@ export function timeOfSent(sent) {
 export function fillTransfer(parts, transfer) {
   parts.link.href = `#/transfers/${encodeURIComponent(transfer.id)}`;
   if (transfer.kind === "assets") {
-    showSummary(parts, isDone(transfer) ? transfer.operations : asRequested(transfer.operations));
+    showSummary(parts, operationsOf(transfer));
   } else {
     if (transfer.kind === "payment") {
       showParty(parts.to, transfer.recipient, "toWhom");

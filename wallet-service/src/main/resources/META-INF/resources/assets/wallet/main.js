@@ -15,6 +15,9 @@ import { createView } from "./create.js";
 import { announce, copy, say, setText, updateTimes } from "./dom.js";
 import { isHearing, listen } from "./events.js";
 import { linkToExplorer } from "./explorer.js";
+import { holdsView } from "./hold/list.js";
+import { placeView } from "./hold/place.js";
+import { holdView } from "./hold/settle.js";
 import { keyView } from "./key.js";
 import { keysView } from "./keys.js";
 import { loadNames } from "./names.js";
@@ -59,6 +62,10 @@ const ROUTES = [
   [/^#\/wallets\/([^/]+)\/statement$/, "wallets", statementView],
   [/^#\/wallets\/([^/]+)\/(\d+)\/(redeem|transfer)\/([^/]+)$/, "wallets", spendView],
   [/^#\/wallets\/([^/]+)\/issue\/([^/]+)$/, "wallets", payoutView],
+  [/^#\/wallets\/([^/]+)\/holds$/, "wallets", holdsView],
+  [/^#\/wallets\/([^/]+)\/holds\/(outgoing)$/, "wallets", holdsView],
+  [/^#\/wallets\/([^/]+)\/holds\/(reserve|offer)$/, "wallets", placeView],
+  [/^#\/wallets\/([^/]+)\/holds\/([0-9a-f]{64})$/, "wallets", holdView],
   [/^#\/assets$/, "assets", assetsView],
   [/^#\/assets\/new$/, "assets", defineView],
   [/^#\/assets\/([^/]+)$/, "assets", assetView],

@@ -1,6 +1,6 @@
 // Amounts are BigInt with eight decimals: a float would lose coins without a word. For coins these are mon. Quantities of
 // assets get the same scale, so that one set of functions writes both.
-const DECIMALS = 8;
+export const DECIMALS = 8;
 const MOST = 2n ** 63n - 1n;
 
 /** 1,125 and 25.000 mean thousands in one country, and decimals in another. 1.125 is how the pages write decimals. */

@@ -57,3 +57,13 @@ export async function getFromNode(path, fallback) {
 export function hasRefunds() {
   return known.rules >= 3;
 }
+
+/** Whether the rules have holds and exchanges. */
+export function hasHolds() {
+  return known.rules >= 4;
+}
+
+/** The ledger's time, which a test network can move ahead. */
+export function ledgerTime() {
+  return known.ledgerTimeMillis ?? known.timeMillis;
+}

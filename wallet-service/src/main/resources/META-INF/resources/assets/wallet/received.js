@@ -4,6 +4,7 @@ import { fillOperations, fullMemoFacts, memoOf, sumsOf } from "./asset/operation
 import { copy, say, setOptional, setText, timeText } from "./dom.js";
 import { linkReceived } from "./explorer.js";
 import { fillAddress, fillBlock, fillCode, fillFacts } from "./facts.js";
+import { holdTitleOf } from "./hold/operations.js";
 import { incomingOf } from "./incoming.js";
 import { show, showAll } from "./money.js";
 import { labelOf, learnNames } from "./names.js";
@@ -23,7 +24,7 @@ export async function receivedView(walletId, id) {
     const pending = incoming.find((each) => each.id === id);
     payment = await load(path, id, pending, payment);
     await learnNames(payment);
-    showPayment(parts, payment, wallet);
+    showPayment(parts, payment, wallet, path);
   };
   await refresh();
   return { root: parts.root, refresh, poll: refresh };
@@ -49,13 +50,14 @@ async function load(path, id, pending, before) {
   }
 }
 
-function showPayment(parts, payment, wallet) {
+function showPayment(parts, payment, wallet, path) {
   linkReceived(parts.explorer, payment);
   showReceivedState(parts.state, payment);
   if (payment.kind === "assets") {
-    setText(parts.title, say(sumsOf(payment.operations, payment).some(({ plus }) => plus) ? "received" : "assetRequest"));
+    const gains = sumsOf(payment.operations, payment).some(({ plus }) => plus);
+    setText(parts.title, holdTitleOf(payment) ?? say(gains ? "received" : "assetRequest"));
     showAll(parts.amount, sumsOf(payment.operations, payment));
-    fillOperations(parts.operations, payment.operations, { received: payment, memo: memoOf(payment) });
+    fillOperations(parts.operations, payment.operations, { received: payment, memo: memoOf(payment), path });
   } else {
     show(parts.amount, payment.amount, symbol(), "+");
   }
@@ -80,10 +82,12 @@ function helpOf(payment) {
 
 function facts(payment, wallet) {
   const text = (value) => (element) => setText(element, String(value));
-  const all = [
+  const parties = [
     [say("from"), payment.sender ? (element) => fillAddress(element, payment.sender) : text(say("reward"))],
     [say("to"), (element) => fillAddress(element, payment.recipient)],
   ];
+  // Nothing is paid from the sender of a hold's operation to its reader. The terms name the payer and the payee.
+  const all = holdTitleOf(payment) ? [[say("sentBy"), parties[0][1]]] : parties;
   if (wallet.accounts.length > 1) {
     const account = wallet.accounts.find((each) => each.index === payment.account);
     all.push([say("toAccount"), text(account?.label ?? say("accountNumber", payment.account))]);

@@ -23,6 +23,10 @@ const KINDS = {
   refund: "rowRefund",
   revoke: "rowRevoke",
   expiry: "rowExpiry",
+  hold: "hold",
+  take: "holdTaken",
+  release: "rowHoldReturn",
+  price: "rowPrice",
 };
 
 export async function statementView(id) {

@@ -1,15 +1,16 @@
 // One payment: how far it is, what it is, and the log that tells how it came there.
 import { nameOfActor } from "./actor.js";
 import { call, explain, explainReason, get, post, saveAnswer } from "./api.js";
-import { asRequested, fillOperations, fullMemoFacts, memoOf, sizesOf } from "./asset/operations.js";
+import { asRequested, fillOperations, fullMemoFacts, memoOf, operationsOf, sizesOf } from "./asset/operations.js";
 import { announce, ask, clockText, copy, fillList, once, say, setText, setTime, timeText } from "./dom.js";
 import { linkTransfer } from "./explorer.js";
 import { fillAddress, fillBlock, fillCode, fillFacts } from "./facts.js";
 import { clicks } from "./forms.js";
+import { holdTitleOf } from "./hold/operations.js";
 import { amountProblem, parseCoins, sentence, show, showAll } from "./money.js";
 import { getNamed, labelOf } from "./names.js";
 import { hasAssets, hasRefunds, symbol } from "./network.js";
-import { confirmationsText, isDone, isOpen, isUnpaid, showState, stateName } from "./states.js";
+import { confirmationsText, isOpen, isUnpaid, showState, stateName } from "./states.js";
 
 const STEPS = ["requested", "reserved", "signed", "submitted", "mined", "final"];
 const EXPLANATIONS = {
@@ -43,10 +44,10 @@ function showTransfer(parts, transfer) {
   showState(parts.state, transfer);
   if (transfer.kind === "assets") {
     const pays = transfer.operations.some(({ kind }) => ["transfer", "redeem"].includes(kind));
-    setText(parts.title, say(pays ? "transfer" : "assetRequest"));
+    setText(parts.title, holdTitleOf(transfer) ?? say(pays ? "transfer" : "assetRequest"));
     showAll(parts.amount, sizesOf(transfer.operations));
-    const done = isDone(transfer) ? transfer.operations : asRequested(transfer.operations);
-    fillOperations(parts.operations, [...done, ...asRequested(transfer.leftOut ?? [])], { memo: transfer.memo && memoOf(transfer) });
+    const view = { memo: transfer.memo && memoOf(transfer), path: `/wallets/${encodeURIComponent(transfer.walletId)}` };
+    fillOperations(parts.operations, [...operationsOf(transfer), ...asRequested(transfer.leftOut ?? [])], view);
   } else {
     show(parts.amount, transfer.amount, symbol());
   }
@@ -64,6 +65,7 @@ function showTransfer(parts, transfer) {
   }
   const mayChange = isOpen(transfer) && transfer.state !== "mined" && transfer.kind !== "mend" && !transfer.cancelling;
   parts.actions.hidden = !mayChange;
+  setText(parts.cancel, say(holdTitleOf(transfer) ? "cancelRequest" : "cancelTransfer"));
   parts.raise.hidden = transfer.transactionId === undefined;
   fillFacts(parts.facts, facts(transfer));
   fillList(parts.history, transfer.history, (event) => event.version, () => copy("item-event"), (item, event) => {
@@ -110,7 +112,7 @@ function facts(transfer) {
   const address = (value) => (element) => fillAddress(element, value);
   const all = [
     ...(transfer.kind === "assets" ? [] : [[say("to"), address(transfer.recipient)]]),
-    [say("from"), address(transfer.sender)],
+    [say(holdTitleOf(transfer) ? "account" : "from"), address(transfer.sender)],
     [say("fee"), text(sentence(transfer.offeredFee ?? transfer.fee, symbol()))],
   ];
   if (transfer.memo && memoOf(transfer)) {
@@ -175,7 +177,8 @@ function raiseFee(transfer, refresh) {
 }
 
 async function cancel(parts, transfer, refresh) {
-  if (!(await ask(say("cancelAsk"), say("cancelHelp"), say("cancelTransfer")))) {
+  const [question, help] = holdTitleOf(transfer) ? ["cancelRequestAsk", "cancelRequestHelp"] : ["cancelAsk", "cancelHelp"];
+  if (!(await ask(say(question), say(help), parts.cancel.textContent))) {
     return;
   }
   try {

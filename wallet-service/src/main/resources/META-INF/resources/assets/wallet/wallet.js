@@ -4,14 +4,14 @@ import { loadWaiting } from "./approvals.js";
 import { choicesOf, loadAssets, loadHoldingList } from "./asset/catalog.js";
 import { showHoldings } from "./asset/holdings.js";
 import { asRequested, showSummary } from "./asset/operations.js";
-import { copy, fillList, setOptional, setShort, setText, setTime } from "./dom.js";
+import { copy, fillList, say, setOptional, setShort, setText, setTime } from "./dom.js";
 import { linkToExplorer } from "./explorer.js";
 import { offerFaucet } from "./faucet.js";
 import { accountName } from "./forms.js";
 import { historyOf } from "./history.js";
-import { requested, show } from "./money.js";
+import { requested, sentence, show } from "./money.js";
 import { FAUCET, labelOf, learnNames, showParty } from "./names.js";
-import { status, symbol } from "./network.js";
+import { hasHolds, status, symbol } from "./network.js";
 import { showState } from "./states.js";
 import { hasOnlyAssets, kindOf, showBalance } from "./wallets.js";
 
@@ -28,9 +28,10 @@ export async function walletView(id) {
     const [[now, held, page]] = await Promise.all([load(), history.refresh()]);
     showWallet(parts, now, held, page.assets);
   };
-  for (const page of ["send", "receive", "payouts", "cards", "settings", "statement"]) {
+  for (const page of ["send", "receive", "payouts", "holds", "cards", "settings", "statement"]) {
     parts[page].href = `#${path}/${page}`;
   }
+  parts.held.href = `#${path}/holds/outgoing`;
   parts.payouts.hidden = parts.cards.hidden = wallet.watchOnly;
   offerFaucet(parts.faucet, parts.trouble, () => wallet);
   setShort(parts.address, wallet.address);
@@ -51,6 +52,9 @@ function showWallet(parts, wallet, { assets: holdings, complete }, assets) {
   setOptional(parts.kind, kindOf(wallet));
   setOptional(parts.reference, wallet.reference !== wallet.label && wallet.reference);
   showBalance(parts, wallet);
+  parts.holds.hidden = !hasHolds();
+  parts.held.parentElement.hidden = !wallet.held;
+  setText(parts.held, wallet.held ? say("alsoHeld", sentence(wallet.held, symbol())) : "");
   showHoldings(parts, wallet, holdings, assets);
   const isCard = hasOnlyAssets(wallet, holdings);
   parts.root.classList.toggle("only-assets", isCard);

@@ -95,16 +95,19 @@ function fillWallet(parts, wallet) {
   showBalance(parts, wallet);
   const amounts = Array.from(groupBy(wallet.holdings, ({ symbol }) => symbol), ([symbol, ofAccounts]) => ({
     amount: ofAccounts.reduce((sum, { quantity }) => sum + exact(quantity), 0n),
+    held: ofAccounts.reduce((sum, { heldQuantity = 0 }) => sum + exact(heldQuantity), 0n),
     symbol,
     plus: "",
   }));
   showAll(parts.holdings, amounts.slice(0, MAX_AMOUNTS));
+  const held = [{ held: BigInt(wallet.held ?? 0), symbol: symbol() }, ...amounts.slice(0, MAX_AMOUNTS)].filter((each) => each.held > 0n);
+  setOptional(parts.held, held.length > 0 && say("alsoHeld", held.map((each) => sentence(each.held, each.symbol)).join(" + ")));
   parts.balance.hidden = hasOnlyAssets(wallet, wallet.holdings);
 }
 
 /** Such a wallet is a customer's card, and its balance of no coins would only distract. */
 export function hasOnlyAssets(wallet, holdings) {
-  return holdings.length > 0 && wallet.balance === 0 && wallet.pendingBalance === 0;
+  return holdings.length > 0 && wallet.balance === 0 && wallet.pendingBalance === 0 && !wallet.held;
 }
 
 /** What kind of wallet it is, if it is a special one. */

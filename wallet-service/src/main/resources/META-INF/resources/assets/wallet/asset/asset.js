@@ -2,14 +2,13 @@
 import { call } from "../api.js";
 import { announce, copy, say, setText } from "../dom.js";
 import { linkToExplorer } from "../explorer.js";
-import { fillFacts } from "../facts.js";
+import { addressFact, fillFacts, textFact } from "../facts.js";
 import { clicks, forgiveEdits, submits } from "../forms.js";
 import { sentence, show, unitsToExact } from "../money.js";
 import { getNamed } from "../names.js";
 import { hasRefunds } from "../network.js";
 import { loadAssetPage, pathOf, requireAssets } from "./catalog.js";
 import { fillAssets } from "./holdings.js";
-import { addressFact, textFact } from "./order.js";
 import { offerValidity, readValidity } from "./validity.js";
 
 export async function assetsView() {

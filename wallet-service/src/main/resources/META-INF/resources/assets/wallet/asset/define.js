@@ -1,6 +1,7 @@
 // Defines a new asset.
 import { copy, say, setText } from "../dom.js";
 import { bytesOf } from "../fees.js";
+import { textFact } from "../facts.js";
 import { focusInvalid, forgiveEdits, judge, submits } from "../forms.js";
 import { exact, exactToUnits, sentence } from "../money.js";
 import { titleOf } from "../names.js";
@@ -8,7 +9,7 @@ import { symbol } from "../network.js";
 import { pickWallets } from "../picker.js";
 import { fixedFacts, offsetText } from "./asset.js";
 import { requireAssets } from "./catalog.js";
-import { orderOf, readQuantity, textFact } from "./order.js";
+import { orderOf, readQuantity } from "./order.js";
 import { offerValidity, readValidity, validityText } from "./validity.js";
 
 const SYMBOL = /^[A-Z][A-Z0-9]{0,11}$/;

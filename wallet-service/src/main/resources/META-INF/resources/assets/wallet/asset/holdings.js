@@ -33,6 +33,7 @@ function fillHolding(item, wallet, holding) {
   const available = unitsToExact(holding.available, holding.decimals);
   const differs = !holding.frozen && available !== exact(holding.quantity);
   setOptional(item.pending, differs ? say("pendingBalance", sentence(available, holding.symbol)) : "");
+  setOptional(item.held, holding.held > 0 && say("alsoHeld", sentence(exact(holding.heldQuantity), holding.symbol)));
   const next = holding.lots.find((lot) => lot.lastDay);
   setOptional(item.expiry, next && say("expiresOn", grouped(exact(next.quantity)), comingDayText(next.lastDay), holding.symbol));
   item.expiry.classList.toggle("soon", Boolean(next) && next.lastDay < plusDays(today(), SOON_DAYS));

@@ -3,8 +3,10 @@ import { explainReason } from "../api.js";
 import { dayText, plusDays } from "../days.js";
 import { copy, fillList, say, setOptional, setText } from "../dom.js";
 import { groupBy } from "../groups.js";
+import { fillHoldOperation, holdFigures, holdSummary, holdWords } from "../hold/operations.js";
 import { exact, sentence, showAll } from "../money.js";
 import { partyOf } from "../names.js";
+import { isDone } from "../states.js";
 import { pathOf } from "./catalog.js";
 
 /** The words for each kind of operation, and for the same while it is only requested. */
@@ -33,6 +35,11 @@ const EARNINGS = {
 /** The same operations, marked as not carried out. */
 export function asRequested(operations) {
   return operations.map((operation) => ({ ...operation, requested: true }));
+}
+
+/** The operations of a transfer. The words for a release depend on its sender. */
+export function operationsOf(transfer) {
+  return transfer.operations.map((operation) => ({ ...operation, sender: transfer.sender, requested: !isDone(transfer) }));
 }
 
 /** An issuer can name any shop, so the words also name the issuer who signed. */
@@ -102,28 +109,42 @@ function titleOf(operations, received) {
   }
   // A request counts all of its operations, because somebody may have to approve it.
   const named = ranked(operations).filter((operation) => operation.requested || !isPartOfRefund(operation, operations));
-  const [first, ...others] = new Set(named.map((operation) => read(operation, received)[0]));
+  const [first, ...others] = new Set(named.map((operation) => (operation.hold ? holdWords(operation, received) : read(operation, received)[0])));
   return others.length > 0 ? say("andMore", first, others.length) : (first ?? say("gapFiller"));
+}
+
+function figuresOf(operation, received) {
+  const { hold, quantity, symbol, secondary } = operation;
+  if (hold) {
+    return holdFigures(operation, received);
+  }
+  return quantity === undefined ? [] : [{ size: exact(quantity), symbol, sign: read(operation, received)[1], secondary }];
 }
 
 /** One { amount, symbol, plus } for each asset and direction. */
 export function sumsOf(operations, received) {
-  const moving = ranked(operations).filter(({ quantity }) => quantity !== undefined);
-  const groups = groupBy(moving, (operation) => `${operation.symbol} ${read(operation, received)[1]} ${operation.secondary}`);
+  const figures = ranked(operations).flatMap((operation) => figuresOf(operation, received));
+  const groups = groupBy(figures, ({ symbol, sign, secondary }) => `${symbol} ${sign} ${secondary}`);
   return Array.from(groups.values(), (group) => {
-    const [, sign] = read(group[0], received);
-    const amount = group.reduce((sum, { quantity }) => sum + exact(quantity), 0n);
-    return { amount: sign < 0 ? -amount : amount, symbol: group[0].symbol, plus: sign > 0 ? "+" : "" };
+    const [{ symbol, sign }] = group;
+    const amount = group.reduce((sum, { size }) => sum + size, 0n);
+    return { amount: sign < 0 ? -amount : amount, symbol, plus: sign > 0 ? "+" : "" };
   });
 }
 
-/** The same without signs, for a request. */
+/** The same without signs, for a request. A take keeps them, because it can both pay and get something. */
 export function sizesOf(operations) {
-  return sumsOf(operations).map(({ amount, symbol }) => ({ amount: amount < 0n ? -amount : amount, symbol, plus: "" }));
+  const sums = sumsOf(operations);
+  return operations.some(({ kind }) => kind === "take")
+    ? sums
+    : sums.map(({ amount, symbol }) => ({ amount: amount < 0n ? -amount : amount, symbol, plus: "" }));
 }
 
 /** A request in one line. */
 export function summaryOf(operations) {
+  if (operations.length === 1 && operations[0].hold) {
+    return holdSummary(operations[0]);
+  }
   return [sizesOf(operations).map(({ amount, symbol }) => sentence(amount, symbol)).join(" + "), titleOf(asRequested(operations))]
     .filter(Boolean)
     .join(" · ");
@@ -145,19 +166,24 @@ function expiriesOf({ lastDay, lots = [], symbol }) {
   return day ? [until(day)] : [];
 }
 
-/** Fills a list with each operation. A memo that the view shows already is left out. */
-export function fillOperations(list, operations, { received, memo } = {}) {
-  fillList(list, [...operations.entries()], ([at]) => at, () => copy("item-operation"), (item, [, operation]) => {
-    const { kind, quantity, symbol } = operation;
-    setText(item.what, read(operation, received)[0]);
-    setOptional(item.parties, !received && [operation.holder, operation.recipient].filter(Boolean).join("\n→ "));
-    setText(item.amount, quantity !== undefined ? sentence(exact(quantity), symbol) : kind === "reclaim" ? say("allOf", symbol) : symbol);
-    item.amount.href = `#${pathOf(symbol)}`;
-    const ownMemo = operation.requested ? operation.memo : (operation.shownMemo ?? operation.memo);
-    setOptional(item.note, [...expiriesOf(operation), ownMemo !== memo && ownMemo].filter(Boolean).join(" · "));
+/** Fills a list with each operation. A `memo` that the view shows already is left out. */
+export function fillOperations(list, operations, view = {}) {
+  const make = ([, { hold }]) => copy(hold ? "item-hold-operation" : "item-operation");
+  fillList(list, [...operations.entries()], ([at]) => at, make, (item, [, operation]) => {
+    (operation.hold ? fillHoldOperation : fillOperation)(item, operation, view);
     item.reason.hidden = !operation.reasonCode;
     if (operation.reasonCode) {
       explainReason(item.reason, operation.reasonCode, operation.reason);
     }
   });
+}
+
+function fillOperation(item, operation, { received, memo }) {
+  const { kind, quantity, symbol } = operation;
+  setText(item.what, read(operation, received)[0]);
+  setOptional(item.parties, !received && [operation.holder, operation.recipient].filter(Boolean).join("\n→ "));
+  setText(item.amount, quantity !== undefined ? sentence(exact(quantity), symbol) : kind === "reclaim" ? say("allOf", symbol) : symbol);
+  item.amount.href = `#${pathOf(symbol)}`;
+  const ownMemo = operation.requested ? operation.memo : (operation.shownMemo ?? operation.memo);
+  setOptional(item.note, [...expiriesOf(operation), ownMemo !== memo && ownMemo].filter(Boolean).join(" · "));
 }

@@ -2,7 +2,7 @@
 import { post } from "../api.js";
 import { deliveryOf, follow } from "../delivery.js";
 import { copy, decide, say, setOptional, setText } from "../dom.js";
-import { fillAddress, fillFacts } from "../facts.js";
+import { fillFacts, textFact } from "../facts.js";
 import { judge } from "../forms.js";
 import { coins, isEither, meaningsOf, parseQuantity, sentence, showAll } from "../money.js";
 import { status, symbol } from "../network.js";
@@ -63,20 +63,13 @@ function confirmation({ title, yes, help, facts, memo, operations }, shown) {
   setText(parts.yes, yes);
   setOptional(parts.help, help);
   showAll(parts.amount, sizesOf(shown));
-  const minimumFee = operations[0].kind === "define" ? 0n : BigInt(status().network.minimumFee);
-  const all = [
-    ...facts,
-    memo && textFact(say("memo"), memo),
-    minimumFee > 0n && textFact(say("fee"), say("feeAtLeast", sentence(minimumFee, symbol()))),
-  ];
+  const all = [...facts, memo && textFact(say("memo"), memo), ...(operations[0].kind === "define" ? [] : feeFacts())];
   fillFacts(parts.facts, all.filter(Boolean));
   return parts;
 }
 
-export function textFact(name, text) {
-  return [name, (element) => setText(element, text)];
-}
-
-export function addressFact(name, address) {
-  return [name, (element) => fillAddress(element, address)];
+/** The row of a confirmation for the fee, on a network that has fees. */
+export function feeFacts() {
+  const minimumFee = BigInt(status().network.minimumFee);
+  return minimumFee > 0n ? [textFact(say("fee"), say("feeAtLeast", sentence(minimumFee, symbol())))] : [];
 }

@@ -1,12 +1,13 @@
 // Redeems assets at a shop, or sends them to another holder. Several assets go into one request, all or nothing.
 import { get } from "../api.js";
 import { copy, say, setText } from "../dom.js";
+import { addressFact, textFact } from "../facts.js";
 import { focusInvalid, forgiveEdits, judge, memoProblem, submits } from "../forms.js";
 import { coins, sentence, unitsToExact } from "../money.js";
 import { labelOf, learnNames, nameOf, resolve } from "../names.js";
 import { offerRecipients, readRecipient } from "../recipients.js";
 import { loadAsset, loadAssets, loadHoldings, maySend } from "./catalog.js";
-import { addressFact, orderOf, readQuantity, textFact } from "./order.js";
+import { orderOf, readQuantity } from "./order.js";
 
 const WORDS = {
   redeem: { heading: "redeemAsset", party: "shop", title: "redeemConfirm", yes: "redeemNow", help: "redeemHelp" },

@@ -1,10 +1,11 @@
 // The tasks of an asset's issuer. They share one form, of which each shows the fields that it needs.
 import { dayText } from "../days.js";
 import { copy, say, setText, shortened } from "../dom.js";
+import { addressFact, textFact } from "../facts.js";
 import { focusInvalid, forgiveEdits, judge, memoProblem, submits } from "../forms.js";
 import { offerRecipients, readRecipient } from "../recipients.js";
 import { loadAsset, pathOf } from "./catalog.js";
-import { addressFact, orderOf, readQuantity, textFact } from "./order.js";
+import { orderOf, readQuantity } from "./order.js";
 import { offerRecovery, recover } from "./recovery.js";
 import { validityText } from "./validity.js";
 
