@@ -105,8 +105,9 @@ test_checked() {
     if command -v npm >/dev/null; then
         (cd "$root/libs/service-base/src/test/browsers" && npm ci --loglevel error --ignore-scripts --no-audit --no-fund && node check.js) \
             || fail "The pages did not pass the check for the oldest browsers. The reason is above."
+        node "$root/libs/service-base/src/test/browsers/lint.js" || fail "The pages' scripts have the faults above."
     else
-        say "The pages are not checked for the oldest browsers, because npm is missing."
+        say "The pages are not checked, because npm is missing."
     fi
     rm -rf "$root"/{.,libs,testing}/*/target/{classes,test-classes,maven-status}
 }

@@ -1,12 +1,10 @@
 // Fails if a page uses a feature that a supported browser lacks. Arguments name other folders to check.
-import { readdirSync, readFileSync } from "node:fs";
-import { basename, extname, join } from "node:path";
-import { fileURLToPath } from "node:url";
+import { readFileSync } from "node:fs";
+import { basename, extname } from "node:path";
 import { inScript, inStyle, inTemplate } from "./features.js";
+import { filesIn, PAGES } from "./pages.js";
 import { lacking } from "./support.js";
 
-const PAGES = ["libs/service-base/src/pages", "wallet-service/src/main/resources", "explorer-service/src/main/resources"]
-  .map((folder) => fileURLToPath(new URL(`../../../../../${folder}`, import.meta.url)));
 const READERS = { ".js": inScript, ".css": inStyle, ".html": inTemplate };
 
 /** Features that the pages work without, either everywhere or in one file. */
@@ -22,7 +20,7 @@ const HARMLESS = new Set([
 
 const folders = process.argv.length > 2 ? process.argv.slice(2) : PAGES;
 const faults = new Set();
-for (const file of folders.flatMap((folder) => readdirSync(folder, { recursive: true }).map((name) => join(folder, name)))) {
+for (const file of filesIn(folders)) {
   try {
     READERS[extname(file)]?.(readFileSync(file, "utf8"), (line, name, feature) => {
       const browsers = lacking(feature);

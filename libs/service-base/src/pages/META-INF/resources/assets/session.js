@@ -32,7 +32,7 @@ export async function showSession() {
   try {
     /** @type {{user: string, preferredUsername?: string}} */
     const person = await (await fetch("/oauth2/userinfo", { cache: "no-store" })).json();
-    document.getElementById("person").textContent = person.preferredUsername ?? person.user;
+    document.getElementById("person")?.replaceChildren(person.preferredUsername ?? person.user);
   } catch {
     // The page's own calls report a lost connection or an ended session.
   }
