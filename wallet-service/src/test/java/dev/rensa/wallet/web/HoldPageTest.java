@@ -159,17 +159,17 @@ class HoldPageTest extends PageTestBase {
         Chromium.requireAccessible(page);
         Chromium.shoot(page, "hold-take-ja-phone");
         button(page, "受け取る").click();
-        assertThat(fact(dialog(page), "受け取るもの")).containsText("180 " + points);
-        assertThat(fact(dialog(page), "支払元に戻る分")).hasText("120 " + points);
+        assertThat(fact(dialog(page), "受け取り")).containsText("180 " + points);
+        assertThat(fact(dialog(page), "返却額")).hasText("120 " + points);
         Chromium.shoot(page, "hold-confirm-ja-phone");
         button(page, "受け取りを確定").click();
         mineShownTransfer(page);
 
         when().get("/wallets/" + inn + "/assets").then().body("assets[0].amount", equalTo(180));
         look(page, "/wallets/" + bakery, bakeryName, null);
-        assertThat(row(page, "仮押さえ分から 180").locator(".amount")).hasText("+120 " + points);
-        row(page, "仮押さえ分から 180").locator("a.main").click();
-        assertThat(heading(page)).containsText("仮押さえ分の受け取り");
+        assertThat(row(page, "残りは返却").locator(".amount")).hasText("+120 " + points);
+        row(page, "残りは返却").locator("a.main").click();
+        assertThat(heading(page)).containsText("仮押さえの精算");
         Chromium.requireAccessible(page);
         Chromium.shoot(page, "hold-received-ja-phone");
     }

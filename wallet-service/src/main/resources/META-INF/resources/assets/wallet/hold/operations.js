@@ -2,7 +2,7 @@
 // amount has a sign only if it changes the reader's balance.
 //
 // Example: Ann reserves 5 RNS for a hotel, and the hotel takes 3.
-// Ann reads "held for Hotel −5", and then "Hotel took 3 RNS of your hold +2".
+// Ann reads "held for Hotel −5", and then "Hotel took 3 RNS of your hold, and the rest returned +2".
 // The hotel reads "held for you by Ann 5", and then "taken from the hold of Ann +3".
 import { say, setText } from "../dom.js";
 import { fillFacts } from "../facts.js";
@@ -26,7 +26,7 @@ import { amountOf, dealFacts, legText, linkOf, memoFacts, recordFacts, unitOf } 
 /** The headings, without and with a price. */
 const TITLES = {
   hold: ["hold", "offer"],
-  take: ["holdTaken", "exchange"],
+  take: ["holdSettled", "exchange"],
   release: ["holdReleased", "offerEnded"],
 };
 
@@ -55,9 +55,10 @@ export function holdWords(operation, received) {
     return releaseWords(operation, received);
   }
   if (received) {
+    const ofTake = amountOf(taken) < amountOf(hold.held) ? "gotTakenPart" : "gotTaken";
     return kind === "hold"
       ? say(hold.price ? "gotOffer" : "gotHold", payer)
-      : say(hold.price ? "gotAccepted" : "gotTaken", payee, legText(taken));
+      : say(hold.price ? "gotAccepted" : ofTake, payee, legText(taken));
   }
   if (kind === "hold") {
     return hold.price ? say("didOffer", payee) : say(requested ? "toHold" : "didHold", payee);
