@@ -61,8 +61,9 @@ export async function holdView(id, holdId) {
       offerAnswers(parts, hold, (kind, taken) =>
         order({ kind, hold, taken }, `${holdPath}/${kind}`, {
           account: account?.index,
-          coins: taken?.coins,
-          quantity: taken?.quantity,
+          // The wallet pays a price only for a request without an amount.
+          coins: hold.price ? undefined : taken?.coins,
+          quantity: hold.price ? undefined : taken?.quantity,
         }),
       );
       isFilled = true;
