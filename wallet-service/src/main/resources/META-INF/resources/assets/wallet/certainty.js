@@ -32,6 +32,12 @@ const AFTER_KEY_LOOKUP = [
   "refund-above-sale",
   "refunded-elsewhere",
   "sale-failed",
+  "unknown-hold",
+  "not-payee",
+  "hold-not-late",
+  "deadline-passed",
+  "deadline-too-far",
+  "insufficient-lot",
 ];
 
 /** These refusals concern the caller or the service, and not what was asked for. */

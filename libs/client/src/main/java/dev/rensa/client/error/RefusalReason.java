@@ -134,6 +134,7 @@ public enum RefusalReason {
             case INSUFFICIENT_FUNDS, ACCOUNT_FROZEN, NOT_MEMBER, CAP_EXCEEDED, LAST_DAY_PASSED, SYMBOL_TAKEN -> true;
             case NOT_ISSUER, NOT_TRANSFERABLE, NOT_CONTROLLABLE, CARD_REVOKED -> true;
             case REFUND_ABOVE_SALE, REFUNDED_ELSEWHERE, SALE_FAILED -> true;
+            case UNKNOWN_HOLD, NOT_PAYEE, HOLD_NOT_LATE, DEADLINE_PASSED, DEADLINE_TOO_FAR, INSUFFICIENT_LOT -> true;
             default -> false;
         };
     }
