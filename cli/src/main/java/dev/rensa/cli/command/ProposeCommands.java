@@ -1,6 +1,5 @@
 package dev.rensa.cli.command;
 
-import java.util.Optional;
 import dev.rensa.cli.session.ArgumentTypes;
 import dev.rensa.client.amount.Quantity;
 import dev.rensa.client.request.Operation;
@@ -18,7 +17,6 @@ final class ProposeCommands {
 
     private static final String ASSET = "its symbol";
     private static final String FILES = " --account treasury.json --out FILE";
-    private static final HoldOptions.Symbols SYMBOLS = (amount, symbol) -> Optional.of(quantity(amount, symbol));
 
     private ProposeCommands() {}
 
@@ -60,7 +58,7 @@ final class ProposeCommands {
             @Mixin HoldOptions terms,
             @Option(names = "--to", required = true, paramLabel = "ADDRESS", description = "the payee") String to,
             @Mixin Proposing proposing) {
-        proposing.hold(terms.hold(to, SYMBOLS));
+        proposing.hold(symbols -> terms.hold(to, symbols));
     }
 
     @Command(
@@ -72,7 +70,7 @@ final class ProposeCommands {
             @Option(names = "--to", required = true, paramLabel = "ADDRESS", description = "the payee") String to,
             @Mixin HoldOptions.Price price,
             @Mixin Proposing proposing) {
-        proposing.hold(price.addTo(terms.hold(to, SYMBOLS), SYMBOLS));
+        proposing.hold(symbols -> price.addTo(terms.hold(to, symbols), symbols));
     }
 
     @Command(
@@ -90,9 +88,7 @@ final class ProposeCommands {
                     @Nullable
                     String symbol,
             @Mixin Proposing proposing) {
-        String hold = HoldCommands.checked(id);
-        proposing.endHold(order ->
-                symbol == null ? order.take(hold, Coins.of(amount)) : order.take(hold, quantity(amount, symbol)));
+        proposing.take(HoldCommands.checked(id), amount, symbol);
     }
 
     @Command(
@@ -246,7 +242,7 @@ final class ProposeCommands {
         proposing.perform(Operation.appoint(asset(symbol), guardian));
     }
 
-    private static Quantity quantity(BigDecimal amount, String symbol) {
+    static Quantity quantity(BigDecimal amount, String symbol) {
         return new Quantity(amount, asset(symbol));
     }
 

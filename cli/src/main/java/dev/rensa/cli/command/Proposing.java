@@ -1,5 +1,6 @@
 package dev.rensa.cli.command;
 
+import java.util.Optional;
 import dev.rensa.client.request.NewHold;
 import dev.rensa.cli.session.NodeSession;
 import dev.rensa.cli.terminal.CommandFailure;
@@ -60,8 +61,24 @@ public final class Proposing {
         propose(account.read(session.terminal()), order -> order.perform(operation.memo(memo)));
     }
 
-    void hold(NewHold hold) {
-        write(order -> order.hold(hold, memo));
+    void hold(Function<HoldOptions.Symbols, NewHold> terms) {
+        JointAccount payer = account.read(session.terminal());
+        NewHold hold = terms.apply(symbols(payer));
+        propose(payer, order -> order.hold(hold, memo));
+    }
+
+    void take(String id, BigDecimal amount, @Nullable String symbol) {
+        HoldOptions.Symbols symbols = symbols(account.read(session.terminal()));
+        endHold(order -> Optional.ofNullable(symbol)
+                .flatMap(it -> symbols.apply(amount, it))
+                .map(quantity -> order.take(id, quantity))
+                .orElseGet(() -> order.take(id, Coins.of(amount))));
+    }
+
+    private static HoldOptions.Symbols symbols(JointAccount payer) {
+        return (amount, symbol) -> symbol.equalsIgnoreCase(payer.coinSymbol())
+                ? Optional.empty()
+                : Optional.of(ProposeCommands.quantity(amount, symbol));
     }
 
     /** Takes or releases a hold. */
@@ -69,7 +86,7 @@ public final class Proposing {
         if (!memo.isEmpty()) {
             throw CommandFailure.usage("Every operation on a hold has the memo of that hold, so it takes no --memo.");
         }
-        write(content);
+        propose(account.read(session.terminal()), content);
     }
 
     void cancel(Path file) {
