@@ -1,6 +1,5 @@
 package dev.rensa.cli;
 
-import dev.rensa.cli.command.HoldCommands;
 import dev.rensa.cli.command.ApprovalCommands;
 import dev.rensa.cli.command.AssetCommands;
 import dev.rensa.cli.command.BalanceCommand;
@@ -9,6 +8,7 @@ import dev.rensa.cli.command.ClockCommand;
 import dev.rensa.cli.command.ContactCommands;
 import dev.rensa.cli.command.GuardianCommands;
 import dev.rensa.cli.command.HistoryCommand;
+import dev.rensa.cli.command.HoldCommands;
 import dev.rensa.cli.command.IssuerCommands;
 import dev.rensa.cli.command.JointCommands;
 import dev.rensa.cli.command.KeyCommands;

@@ -22,7 +22,8 @@ class HoldCommandsTest {
             "{'id':'h','label':'hotel','reference':'hotel','address':'rns1photel','accounts':[{'address':'rns1photel'}]}";
     private static final String HOLD = "{'id':'" + ID + "','payer':'rns1pguest','payee':'rns1photel',"
             + "'held':{'amount':300000000},'deadlineMillis':1781524800000,'memo':'booking'}";
-    private static final String TAKE = "[{'kind':'take','asset':'00','hold':" + HOLD + ",'taken':{'amount':240000000}}]";
+    private static final String TAKE =
+            "[{'kind':'take','asset':'00','hold':" + HOLD + ",'taken':{'amount':240000000}}]";
     private static final String PAYMENT =
             "{'id':'p1','state':'final','fee':0,'height':7,'createdAtMillis':1,'operations':" + TAKE + "}";
     private static final String POST_TAKE = "POST /wallets/h/holds/" + ID + "/take";
@@ -117,7 +118,8 @@ class HoldCommandsTest {
 
     @Test
     void shouldApproveAHoldAsAHold() {
-        String approval = "{'id':'a1','walletId':'h','requestedBy':'desk','transfer':{'coins':'0'},'operations':" + TAKE + "}";
+        String approval =
+                "{'id':'a1','walletId':'h','requestedBy':'desk','transfer':{'coins':'0'},'operations':" + TAKE + "}";
         wallet.on("GET /approvals/a1", approval).on("POST /approvals/a1/approve?kind=holds", approval);
 
         assertThat(run(0, "approval approve a1 --yes")).contains("take 2.4 RNS", "Approved");

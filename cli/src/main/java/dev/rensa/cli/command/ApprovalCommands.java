@@ -1,15 +1,15 @@
 package dev.rensa.cli.command;
 
-import dev.rensa.client.ApprovalDesk;
-import dev.rensa.client.view.OperationDetails;
-import dev.rensa.client.view.HoldAmount;
 import dev.rensa.cli.session.NameBook;
 import dev.rensa.cli.session.WalletSession;
 import dev.rensa.cli.terminal.Display;
 import dev.rensa.cli.terminal.Terminal;
 import dev.rensa.cli.terminal.TextTable;
+import dev.rensa.client.ApprovalDesk;
 import dev.rensa.client.amount.Coins;
 import dev.rensa.client.json.JsonObject;
+import dev.rensa.client.view.HoldAmount;
+import dev.rensa.client.view.OperationDetails;
 import dev.rensa.client.view.PaymentApproval;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -48,7 +48,8 @@ public final class ApprovalCommands {
         PaymentApproval request = desk.get(id);
         table(List.of(request), session).lines().forEach(terminal::note);
         terminal.confirm("Approve this?");
-        boolean isHold = request.operations().stream().anyMatch(each -> each.hold().isPresent());
+        boolean isHold =
+                request.operations().stream().anyMatch(each -> each.hold().isPresent());
         PaymentApproval approval = isHold ? desk.approveHold(id) : desk.approve(id);
         terminal.result(approval.json());
         terminal.say("Approved."
@@ -91,8 +92,14 @@ public final class ApprovalCommands {
         return operation
                 .hold()
                 .map(hold -> ", deadline " + HoldText.deadline(hold)
-                        + hold.held().lastDay().map(day -> ", held asset valid until " + day).orElse("")
-                        + hold.price().flatMap(HoldAmount::lastDay).map(day -> ", price valid until " + day).orElse(""))
+                        + hold.held()
+                                .lastDay()
+                                .map(day -> ", held asset valid until " + day)
+                                .orElse("")
+                        + hold.price()
+                                .flatMap(HoldAmount::lastDay)
+                                .map(day -> ", price valid until " + day)
+                                .orElse(""))
                 .orElse("");
     }
 
@@ -108,7 +115,9 @@ public final class ApprovalCommands {
                         part.kind(),
                         part.amount(),
                         part.symbol(),
-                        part.from().map(session.names()::nameOf).orElse(part.kind().equals("release") ? "" : wallet),
+                        part.from()
+                                .map(session.names()::nameOf)
+                                .orElse(part.kind().equals("release") ? "" : wallet),
                         // A beginning or a name could be imitated.
                         part.to().orElse(""),
                         part.memo(),

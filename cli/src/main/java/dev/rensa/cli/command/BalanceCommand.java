@@ -1,7 +1,5 @@
 package dev.rensa.cli.command;
 
-import java.math.BigDecimal;
-import java.util.Optional;
 import dev.rensa.cli.session.NameBook;
 import dev.rensa.cli.session.WalletSession;
 import dev.rensa.cli.terminal.CommandFailure;
@@ -16,10 +14,12 @@ import dev.rensa.client.view.Asset;
 import dev.rensa.client.view.DatedBalance;
 import dev.rensa.client.view.Held;
 import dev.rensa.client.view.HeldAssets;
+import java.math.BigDecimal;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;

@@ -60,7 +60,7 @@ public final class HoldCommands {
                 "You cannot withdraw the offer before the deadline."
             },
             footer = {
-                "hold offer 2 --from cafe --to airline --price 500 MILE --price-last-day 2027-12-31 --for 1hour",
+                "hold offer 2 --from cafe --to airline --price 500 MILE --price-last-day never --for 1hour",
                 "hold offer 500 MILE --from airline --to cafe --price 2 --for 1hour"
             })
     static void offer(
@@ -74,7 +74,11 @@ public final class HoldCommands {
                 "Take all or a part of a hold, as its payee.",
                 "You can take it once, and the rest returns. This command never pays a price."
             },
-            footer = {"hold take ID 2.4 --wallet hotel", "hold take ID 120 POINT --wallet cafe", "hold take ID --wallet hotel"})
+            footer = {
+                "hold take ID 2.4 --wallet hotel",
+                "hold take ID 120 POINT --wallet cafe",
+                "hold take ID --wallet hotel"
+            })
     static void take(
             @Mixin Target target,
             @Parameters(index = "1", arity = "0..1", paramLabel = "AMOUNT", description = "a part (default: all)")
@@ -96,7 +100,8 @@ public final class HoldCommands {
                 throw CommandFailure.refused(
                         "partial-exchange",
                         "This hold has a price, so nothing was taken. "
-                                + sending.session().terminal().command("hold accept") + " shows the price, and pays it.");
+                                + sending.session().terminal().command("hold accept")
+                                + " shows the price, and pays it.");
             }
             order = holds.accept(target.id());
         } else {
@@ -118,8 +123,8 @@ public final class HoldCommands {
     static void accept(@Mixin Target target, @Mixin Sending sending) {
         WalletSession session = sending.session();
         RensaWallet payee = sending.payer(target.wallet);
-        Optional<HoldDetails> offer = target.terms(payee, sending)
-                .filter(hold -> payee.addresses().contains(hold.payee()));
+        Optional<HoldDetails> offer =
+                target.terms(payee, sending).filter(hold -> payee.addresses().contains(hold.payee()));
         offer.ifPresent(hold -> hold.price().ifPresent(price -> {
             new HoldText(session).offer(hold, price).lines().forEach(session.terminal()::note);
             session.terminal().confirm("Accept this offer?");
@@ -166,11 +171,12 @@ public final class HoldCommands {
         Where where = party == null ? what : what.counterparty(session.names().address(party));
         // Outgoing holds come first, because strangers can add incoming ones.
         List<HoldDetails> holds = listing.take(Stream.concat(
-                incoming && !outgoing ? Stream.empty() : ofAllAccounts(wallet, where, wallet.holds()::outgoing),
-                outgoing && !incoming ? Stream.empty() : ofAllAccounts(wallet, where, wallet.holds()::incoming))
+                        incoming && !outgoing ? Stream.empty() : ofAllAccounts(wallet, where, wallet.holds()::outgoing),
+                        outgoing && !incoming ? Stream.empty() : ofAllAccounts(wallet, where, wallet.holds()::incoming))
                 .distinct());
         listing.sayIfEmpty(NameBook.of(wallet) + " has no such open holds.");
-        listing.show("holds", holds.stream().map(HoldDetails::json).toList(), table(holds, session), session.terminal());
+        listing.show(
+                "holds", holds.stream().map(HoldDetails::json).toList(), table(holds, session), session.terminal());
     }
 
     private static Stream<HoldDetails> ofAllAccounts(
@@ -204,7 +210,8 @@ public final class HoldCommands {
                     String name,
             @Mixin WalletSession session) {
         Terminal terminal = session.terminal();
-        HoldDetails hold = session.names().wallet(name).holds().find(checked(id)).orElseThrow(() -> unknown(terminal));
+        HoldDetails hold =
+                session.names().wallet(name).holds().find(checked(id)).orElseThrow(() -> unknown(terminal));
         terminal.result(hold.json());
         terminal.say("Hold " + hold.id()
                 + (isLate(hold, session) ? " is late, and can only be released." : " is open, and not paid yet."));
@@ -239,8 +246,8 @@ public final class HoldCommands {
 
     static String checked(String id) {
         if (!id.matches("[0-9a-f]{64}")) {
-            throw CommandFailure.usage(
-                    "'" + id + "' is not the id of a hold, which has 64 hexadecimal digits. A payment's id is shorter.");
+            throw CommandFailure.usage("'" + id
+                    + "' is not the id of a hold, which has 64 hexadecimal digits. A payment's id is shorter.");
         }
         return id;
     }
@@ -301,7 +308,9 @@ public final class HoldCommands {
             Optional<HoldDetails> open = payee.holds().find(id());
             if (open.isEmpty()) {
                 Page<Payment> earlier = payee.sent(Where.any().idempotencyKey(sending.key()));
-                if (earlier.items().isEmpty() && KeyedRequest.in(earlier).isEmpty() && !KeyedRequest.mayBePaid(earlier)) {
+                if (earlier.items().isEmpty()
+                        && KeyedRequest.in(earlier).isEmpty()
+                        && !KeyedRequest.mayBePaid(earlier)) {
                     throw unknown(sending.session().terminal());
                 }
             }

@@ -95,8 +95,9 @@ final class HoldOptions {
             }
             return switch (lastDay) {
                 case null ->
-                    throw CommandFailure.usage("Name the expiry date of the " + asset.get().asset()
-                            + " that you want, such as --price-last-day 2027-03-31 or --price-last-day never.");
+                    throw CommandFailure.usage(
+                            "Name the expiry date of the " + asset.get().asset()
+                                    + " that you want, such as --price-last-day 2027-03-31 or --price-last-day never.");
                 case "never" -> hold.priceForever(asset.get());
                 default -> hold.price(asset.get(), ArgumentTypes.day(lastDay));
             };

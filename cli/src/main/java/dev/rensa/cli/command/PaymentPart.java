@@ -1,22 +1,22 @@
 package dev.rensa.cli.command;
 
-import dev.rensa.client.amount.Quantity;
-import dev.rensa.client.view.HoldAmount;
-import dev.rensa.client.view.HoldDetails;
-import java.time.LocalDate;
-import java.util.ArrayList;
-import java.util.stream.Stream;
 import dev.rensa.cli.session.WalletSession;
 import dev.rensa.cli.terminal.Display;
 import dev.rensa.client.amount.Coins;
+import dev.rensa.client.amount.Quantity;
 import dev.rensa.client.json.JsonObject;
+import dev.rensa.client.view.HoldAmount;
+import dev.rensa.client.view.HoldDetails;
 import dev.rensa.client.view.OperationDetails;
 import dev.rensa.protocol.transaction.OperationLabel;
 import java.math.BigDecimal;
+import java.time.LocalDate;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The coins of a payment, or one of its operations, for a row of a table.

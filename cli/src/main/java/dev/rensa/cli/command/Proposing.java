@@ -1,7 +1,5 @@
 package dev.rensa.cli.command;
 
-import java.util.Optional;
-import dev.rensa.client.request.NewHold;
 import dev.rensa.cli.session.NodeSession;
 import dev.rensa.cli.terminal.CommandFailure;
 import dev.rensa.cli.terminal.Terminal;
@@ -10,10 +8,12 @@ import dev.rensa.client.amount.Quantity;
 import dev.rensa.client.joint.JointAccount;
 import dev.rensa.client.joint.Proposal;
 import dev.rensa.client.joint.ProposalOrder;
+import dev.rensa.client.request.NewHold;
 import dev.rensa.client.request.Operation;
 import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;

@@ -1,7 +1,5 @@
 package dev.rensa.cli.command;
 
-import dev.rensa.client.view.HoldDetails;
-import dev.rensa.client.view.HoldAmount;
 import dev.rensa.cli.command.shop.ShopProof;
 import dev.rensa.cli.local.NetworkHome;
 import dev.rensa.cli.terminal.CommandFailure;
@@ -14,6 +12,8 @@ import dev.rensa.cli.terminal.UserFiles;
 import dev.rensa.client.receipt.ProvenPayment;
 import dev.rensa.client.receipt.ReceiptVerifier;
 import dev.rensa.client.receipt.UnprovenReceiptException;
+import dev.rensa.client.view.HoldAmount;
+import dev.rensa.client.view.HoldDetails;
 import dev.rensa.client.view.OperationDetails;
 import dev.rensa.protocol.genesis.GenesisDocument;
 import dev.rensa.protocol.receipt.InvalidReceiptException;
@@ -178,7 +178,8 @@ record ReceiptCheck(@Nullable String anchor, List<String> restores, Terminal ter
     }
 
     private static String dated(HoldAmount amount) {
-        return amount + amount.lastDay().map(day -> " (valid until " + day + ")").orElse("");
+        return amount
+                + amount.lastDay().map(day -> " (valid until " + day + ")").orElse("");
     }
 
     private String text(Path file) {

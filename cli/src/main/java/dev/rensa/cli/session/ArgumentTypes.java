@@ -1,21 +1,21 @@
 package dev.rensa.cli.session;
 
-import java.time.Duration;
-import java.time.Instant;
-import java.time.OffsetDateTime;
-import java.util.regex.Matcher;
 import dev.rensa.cli.terminal.CommandFailure;
 import dev.rensa.client.view.AccessKey;
 import dev.rensa.client.view.PaymentState;
 import java.math.BigDecimal;
 import java.time.DateTimeException;
+import java.time.Duration;
+import java.time.Instant;
 import java.time.LocalDate;
+import java.time.OffsetDateTime;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Function;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import picocli.CommandLine;
 
@@ -74,7 +74,8 @@ public final class ArgumentTypes {
     private static Duration duration(String text) {
         Matcher time = DURATION.matcher(text);
         if (!time.matches()) {
-            throw CommandFailure.usage("'" + text + "' is not a duration such as 90seconds, 15minutes, 1hour or 2days.");
+            throw CommandFailure.usage(
+                    "'" + text + "' is not a duration such as 90seconds, 15minutes, 1hour or 2days.");
         }
         long count = Long.parseLong(time.group(1));
         return switch (time.group(2).charAt(0)) {

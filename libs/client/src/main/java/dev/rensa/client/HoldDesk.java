@@ -93,7 +93,9 @@ public final class HoldDesk {
         JsonObject query = given.with("direction", direction)
                 .with("asset", asset.equals("all") ? null : asset)
                 .with("before", null)
-                .with("after", given.find("before").or(() -> given.find("after")).orElse(null));
+                .with(
+                        "after",
+                        given.find("before").or(() -> given.find("after")).orElse(null));
         return calls.page(HttpCall.get("wallets", wallet, "holds"), query, "after", "holds", HoldDetails::new);
     }
 

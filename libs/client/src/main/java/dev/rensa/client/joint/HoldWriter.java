@@ -53,7 +53,11 @@ final class HoldWriter {
                 .with("payer", account.address())
                 .with("payee", request.text("recipient"))
                 .with("held", held)
-                .with("price", request.findObject("price").map(price -> leg(price, deadline)).orElse(null))
+                .with(
+                        "price",
+                        request.findObject("price")
+                                .map(price -> leg(price, deadline))
+                                .orElse(null))
                 .with("deadlineMillis", deadline)
                 .with("salt", HexFormat.of().toHexDigits(nonce))
                 .with("memo", memo);
@@ -108,7 +112,8 @@ final class HoldWriter {
                 ? Math.min(request.number("seconds"), MAX_AHEAD_MILLIS) * 1000
                 : request.number("deadlineMillis") - timeMillis;
         if (ahead <= 0) {
-            throw new JointException("deadline-passed", "The deadline must be after " + Instant.ofEpochMilli(timeMillis) + ".");
+            throw new JointException(
+                    "deadline-passed", "The deadline must be after " + Instant.ofEpochMilli(timeMillis) + ".");
         }
         if (ahead > MAX_AHEAD_MILLIS) {
             throw new JointException("deadline-too-far", "The deadline may be at most 31 days ahead.");
@@ -122,7 +127,9 @@ final class HoldWriter {
         if (units <= 0) {
             throw new IllegalArgumentException("the amount must be above 0");
         }
-        return JsonObject.EMPTY.with("asset", asset.map(it -> it.text("id")).orElse(null)).with("amount", units);
+        return JsonObject.EMPTY
+                .with("asset", asset.map(it -> it.text("id")).orElse(null))
+                .with("amount", units);
     }
 
     /** Without a last day it takes the account's first lot that covers the amount and outlasts the deadline. */
@@ -141,7 +148,8 @@ final class HoldWriter {
         }
         ZoneOffset offset = ZoneOffset.ofTotalSeconds(definition.integer("utcOffsetMinutes") * 60);
         // Days sort as texts, and "never" follows them.
-        String least = LocalDate.ofInstant(Instant.ofEpochMilli(deadline), offset).toString();
+        String least =
+                LocalDate.ofInstant(Instant.ofEpochMilli(deadline), offset).toString();
         String lastDay = request.findText("lastDay")
                 .or(() -> operations.read(account.address(), asset).entrySet().stream()
                         .filter(lot -> lot.getKey().compareTo(least) >= 0 && lot.getValue() >= leg.number("amount"))

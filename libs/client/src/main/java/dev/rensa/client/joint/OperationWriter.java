@@ -36,9 +36,9 @@ final class OperationWriter {
             "refund",
             "revoke",
             "appoint",
-"hold",
-"take",
-"release");
+            "hold",
+            "take",
+            "release");
 
     private static final int MAX_OPERATIONS = 100;
     private static final int PAGE_LOTS = 1_000;

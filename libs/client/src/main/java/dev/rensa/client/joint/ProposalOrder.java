@@ -1,12 +1,12 @@
 package dev.rensa.client.joint;
 
-import dev.rensa.client.amount.Quantity;
-import dev.rensa.client.request.NewHold;
 import com.google.errorprone.annotations.CheckReturnValue;
 import dev.rensa.client.amount.Coins;
+import dev.rensa.client.amount.Quantity;
 import dev.rensa.client.error.JointException;
 import dev.rensa.client.http.HttpCall;
 import dev.rensa.client.json.JsonObject;
+import dev.rensa.client.request.NewHold;
 import dev.rensa.client.request.Operation;
 import java.util.List;
 import java.util.Map;
@@ -117,7 +117,9 @@ public final class ProposalOrder {
         Coins spent = step.apply(new HoldWriter(node, account, written));
         Coins paid = feeOf(minimumFee());
         // The payer of an offer chooses its price, which may have no sum with the fee.
-        requireCoins(state, Coins.ofMon(Math.min(spent.mon(), Long.MAX_VALUE - paid.mon())).plus(paid));
+        requireCoins(
+                state,
+                Coins.ofMon(Math.min(spent.mon(), Long.MAX_VALUE - paid.mon())).plus(paid));
         return ofOperations(state, written, paid);
     }
 

@@ -1,6 +1,5 @@
 package dev.rensa.client.joint;
 
-import java.util.Optional;
 import dev.rensa.client.amount.Coins;
 import dev.rensa.client.json.JsonObject;
 import java.math.BigDecimal;
@@ -9,6 +8,7 @@ import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 

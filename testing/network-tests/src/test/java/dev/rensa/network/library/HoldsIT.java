@@ -94,7 +94,9 @@ class HoldsIT {
 
         Page<HoldDetails> first = cafe.holds().incoming(Where.any().pageSize(1));
         assertThat(first.all().map(HoldDetails::id)).containsExactly(ofCoins, offer);
-        assertThat(cafe.holds().incoming(Where.any().cursor(first.cursor().orElseThrow())).items())
+        assertThat(cafe.holds()
+                        .incoming(Where.any().cursor(first.cursor().orElseThrow()))
+                        .items())
                 .extracting(hold -> hold.held().quantity(), hold -> hold.held().lastDay())
                 .containsExactly(tuple(Optional.of(miles(500)), Optional.of(lastDay)));
         assertThat(airline.holds().outgoing(Where.coins()).items())
@@ -109,10 +111,13 @@ class HoldsIT {
         assertThat(cafe.balance(mile)).isEqualTo(miles(500));
         Patience.await()
                 .ignoreExceptions()
-                .untilAsserted(() -> assertThat(cafe.statement(Where.coins().from(network.now().minus(HOUR)))
-                                .rows()
-                                .items())
-                        .extracting(WalletReport.Row::kind, row -> row.change().value().intValueExact())
+                .untilAsserted(() -> assertThat(
+                                cafe.statement(Where.coins().from(network.now().minus(HOUR)))
+                                        .rows()
+                                        .items())
+                        .extracting(
+                                WalletReport.Row::kind,
+                                row -> row.change().value().intValueExact())
                         .contains(tuple("price", -2)));
     }
 
@@ -140,7 +145,8 @@ class HoldsIT {
         PaymentApproval approval = catchThrowableOfType(ApprovalPendingException.class, order::send)
                 .approval();
 
-        assertThat(approval.operations().getFirst().hold().orElseThrow().hasId()).isFalse();
+        assertThat(approval.operations().getFirst().hold().orElseThrow().hasId())
+                .isFalse();
         assertThat(run(0, "approval list"))
                 .contains("hold 2 RNS", "asks 500 " + mile, "3,600 seconds after", "price valid until " + lastDay);
         rensa.approvals().withdraw(approval.id());
@@ -171,7 +177,8 @@ class HoldsIT {
         assertThat(run(0, "history " + airline.id() + " --with " + cafe.address()))
                 .contains("hold 2 RNS", "asks 500 " + mile, "take 2 RNS", "price 500 " + mile);
         Path genesis = Files.writeString(folder.resolve("genesis.json"), rensa.genesis());
-        Path receipt = Files.writeString(folder.resolve("receipt.json"), rensa.payments().receipt(take.id()));
+        Path receipt = Files.writeString(
+                folder.resolve("receipt.json"), rensa.payments().receipt(take.id()));
         assertThat(run(0, "verify " + receipt + " --genesis " + genesis))
                 .contains(
                         "take 2 coins from " + cafe.address() + " to " + airline.address(),

@@ -1,11 +1,5 @@
 package dev.rensa.network.library;
 
-import dev.rensa.client.request.NewHold;
-import dev.rensa.client.request.Where;
-import java.time.Duration;
-import java.time.LocalDate;
-import java.time.ZoneOffset;
-import java.util.function.Supplier;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
@@ -21,14 +15,20 @@ import dev.rensa.client.joint.ProposalOrder;
 import dev.rensa.client.joint.Signer;
 import dev.rensa.client.joint.Submission.Outcome;
 import dev.rensa.client.request.NewAsset;
+import dev.rensa.client.request.NewHold;
 import dev.rensa.client.request.Operation;
+import dev.rensa.client.request.Where;
 import dev.rensa.fixture.Patience;
 import dev.rensa.junit.RensaNetwork;
 import dev.rensa.junit.RensaTest;
 import dev.rensa.protocol.crypto.PrivateKey;
 import dev.rensa.protocol.crypto.Sha256;
 import dev.rensa.protocol.joint.Ecdsa;
+import java.time.Duration;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.List;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -62,11 +62,12 @@ class JointLedgerIT {
     @Test
     void shouldPlaceTakeAndReleaseHolds(RensaWallet cafe) {
         try (JointLedger ledger = JointLedger.at(network.nodeUrl().toString())) {
-            JointAccount treasury = ledger.create(
-                    new JointPolicy(1, List.of(new Signer("s0", Ecdsa.keyOf(KEYS.get(0)).toHex()))));
+            JointAccount treasury = ledger.create(new JointPolicy(
+                    1, List.of(new Signer("s0", Ecdsa.keyOf(KEYS.get(0)).toHex()))));
             ProposalOrder order = ledger.propose(treasury);
             String symbol = network.newSymbol("MILE");
-            LocalDate lastDay = LocalDate.ofInstant(network.now(), ZoneOffset.UTC).plusYears(1);
+            LocalDate lastDay =
+                    LocalDate.ofInstant(network.now(), ZoneOffset.UTC).plusYears(1);
             cafe.perform(
                             Operation.define(NewAsset.of(symbol, "Miles")),
                             Operation.issue(Quantity.of(500, symbol), cafe.address(), lastDay))
@@ -75,7 +76,8 @@ class JointLedgerIT {
             String deposit = place(cafe, NewHold.of(Coins.of(5), treasury.address()));
             assertThat(codeOf(() -> order.take(deposit, Coins.of(6)))).isEqualTo("more-than-held");
             assertThat(carryOut(ledger, order.take(deposit, Coins.of(4))))
-                    .containsSubsequence("TAKE        4 RNS", "  from      " + cafe.address(), "  hold id   " + deposit);
+                    .containsSubsequence(
+                            "TAKE        4 RNS", "  from      " + cafe.address(), "  hold id   " + deposit);
 
             Quantity miles = Quantity.of(500, symbol);
             String offer = place(cafe, NewHold.of(miles, treasury.address()).price(Coins.of(2)));
@@ -83,7 +85,8 @@ class JointLedgerIT {
             assertThat(carryOut(ledger, order.accept(offer)))
                     .containsSubsequence("PAY         2 RNS", "TAKE        " + miles, "  last day  " + lastDay);
 
-            NewHold resale = NewHold.of(Quantity.of(200, symbol), cafe.address()).price(Coins.of(1));
+            NewHold resale =
+                    NewHold.of(Quantity.of(200, symbol), cafe.address()).price(Coins.of(1));
             assertThat(carryOut(ledger, order.hold(resale.lasting(Duration.ofDays(1)), "resale")))
                     .containsSubsequence(
                             "OFFER       200 " + symbol,
@@ -104,7 +107,12 @@ class JointLedgerIT {
     }
 
     private static String place(RensaWallet payer, NewHold hold) {
-        return payer.holds().place(hold.lasting(Duration.ofDays(1))).sendAndWait().hold().orElseThrow().id();
+        return payer.holds()
+                .place(hold.lasting(Duration.ofDays(1)))
+                .sendAndWait()
+                .hold()
+                .orElseThrow()
+                .id();
     }
 
     /** Returns what the signer has seen. */
