@@ -1,5 +1,7 @@
 package dev.rensa.explorer.api.query;
 
+import java.util.List;
+import java.util.stream.Stream;
 import dev.rensa.protocol.asset.AssetId;
 import java.util.stream.Collectors;
 import dev.rensa.explorer.index.AccountEntry;
@@ -50,19 +52,21 @@ public class HistoryCsv {
         do {
             page = history.page(key, filter, last, PAGE);
             for (AccountEntry entry : page.entries()) {
-                writer.write(
-                        switch (entry) {
-                            case Transfer transfer -> rows(transfer, key, prefix);
-                            case Reward reward -> row(reward);
-                        });
+                List<String> lines = switch (entry) {
+                    case Transfer transfer -> rows(transfer, key, prefix);
+                    case Reward reward -> List.of(row(reward));
+                };
+                rows += lines.size();
+                if (rows <= MAX_ROWS) {
+                    writer.write(String.join("", lines));
+                }
             }
             last = page.last();
-            rows += page.entries().size();
         } while (page.entries().size() == PAGE && rows < MAX_ROWS);
         writer.flush();
     }
 
-    private static String rows(Transfer entry, PublicKey key, String prefix) {
+    private static List<String> rows(Transfer entry, PublicKey key, String prefix) {
         IndexedTransaction mined = entry.mined();
         Transaction transaction = mined.transaction();
         boolean out = transaction.sender().equals(key);
@@ -70,15 +74,14 @@ public class HistoryCsv {
         long fee = out ? transaction.fee().mon() : 0;
         if (transaction instanceof CoinTransaction coins) {
             Address other = new Address(prefix, out ? coins.recipient() : coins.sender());
-            return row(mined, kind, other, coins.amount().mon(), fee, coins.memo());
+            return List.of(row(mined, kind, other, coins.amount().mon(), fee, coins.memo()));
         }
         // The fee of operations is a payment of 0 to the sender itself. The coins of holds have their own directions and
         // a sign, so that no program takes them for payments.
-        return (out ? row(mined, kind, new Address(prefix, key), 0, fee, "") : "")
-                + HoldChanges.operationsOf(transaction)
+        Stream<String> own = out ? Stream.of(row(mined, kind, new Address(prefix, key), 0, fee, "")) : Stream.empty();
+        return Stream.concat(own, HoldChanges.operationsOf(transaction)
                         .flatMap(hold -> HoldChanges.of(hold, key, AssetId.ZERO))
-                        .map(it -> row(mined, it.kind(), new Address(prefix, it.other()), it.amount(), 0, it.terms().memo()))
-                        .collect(Collectors.joining());
+                        .map(it -> row(mined, it.kind(), new Address(prefix, it.other()), it.amount(), 0, it.terms().memo()))).toList();
     }
 
     private static String row(IndexedTransaction mined, String direction, Address other, long amount, long fee, String memo) {
