@@ -1,6 +1,5 @@
 package dev.rensa.bench.sales;
 
-import dev.rensa.protocol.block.RulesVersion;
 import dev.rensa.bench.database.BenchPostgres;
 import dev.rensa.bench.database.DistantPostgres;
 import dev.rensa.bench.database.ServiceTables;
@@ -9,6 +8,7 @@ import dev.rensa.bench.sales.SalesRound.Usage;
 import dev.rensa.network.cluster.LocalNode;
 import dev.rensa.network.cluster.LocalWallet;
 import dev.rensa.network.cluster.NodeProbe;
+import dev.rensa.protocol.block.RulesVersion;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,6 +1,5 @@
 package dev.rensa.network.released;
 
-import dev.rensa.protocol.block.RulesVersion;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -16,6 +15,7 @@ import dev.rensa.network.cluster.Packaging;
 import dev.rensa.network.cluster.ServiceProcess;
 import dev.rensa.network.cluster.TestGenesis;
 import dev.rensa.protocol.block.Block;
+import dev.rensa.protocol.block.RulesVersion;
 import dev.rensa.protocol.genesis.Genesis;
 import java.net.URI;
 import java.nio.file.Path;
