@@ -260,7 +260,21 @@ class HoldPageTest extends PageTestBase {
     private void passToAnotherRequester(String id) {
         Approval own = approvals.find(id).orElseThrow();
         approvals.refuse(id, own.requestedBy(), own.createdAtMillis());
-        Approval other = new Approval(UUID.randomUUID().toString(), own.network(), own.wallet(), own.request(), null, own.requestHash(), own.state(), "key:somebody", own.createdAtMillis(), null, null, null, false, own.operations());
+        Approval other = new Approval(
+                UUID.randomUUID().toString(),
+                own.network(),
+                own.wallet(),
+                own.request(),
+                null,
+                own.requestHash(),
+                own.state(),
+                "key:somebody",
+                own.createdAtMillis(),
+                null,
+                null,
+                null,
+                false,
+                own.operations());
         approvals.add(other, 0);
     }
 
@@ -285,11 +299,14 @@ class HoldPageTest extends PageTestBase {
 
     /** The wallet carries the request out, but the page learns that only from its retry after a reload. */
     private void loseAnswerAndRetry(Page page, String yes, String summary) {
-        page.route(Pattern.compile("/(holds|take)$"), route -> {
-            String transfer = JsonPath.from(route.fetch().text()).getString("id");
-            mineUntil(chain, "/transfers/" + transfer, "state", "final");
-            route.abort();
-        }, new Page.RouteOptions().setTimes(1));
+        page.route(
+                Pattern.compile("/(holds|take)$"),
+                route -> {
+                    String transfer = JsonPath.from(route.fetch().text()).getString("id");
+                    mineUntil(chain, "/transfers/" + transfer, "state", "final");
+                    route.abort();
+                },
+                new Page.RouteOptions().setTimes(1));
         button(page, yes).click();
         assertThat(button(page, "Retry")).isVisible();
         page.reload();
