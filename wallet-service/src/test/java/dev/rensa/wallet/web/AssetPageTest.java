@@ -144,7 +144,7 @@ class AssetPageTest extends PageTestBase {
         page.route(
                 Pattern.compile("/status$"),
                 route -> route.fulfill(new Route.FulfillOptions()
-                        .setBody(when().get("/status").asString().replace("\"rules\":3", "\"rules\":1"))));
+                        .setBody(when().get("/status").asString().replaceFirst("\"rules\":\\d+", "\"rules\":1"))));
 
         page.navigate("/#/wallets/" + wallet);
         button(page, "Search").click();
