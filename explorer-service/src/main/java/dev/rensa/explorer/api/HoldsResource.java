@@ -1,10 +1,9 @@
 package dev.rensa.explorer.api;
 
-import dev.rensa.explorer.api.view.HoldInfo;
-import dev.rensa.explorer.api.query.HoldReader;
-import org.jspecify.annotations.Nullable;
-import dev.rensa.protocol.api.TextFormats;
 import dev.rensa.explorer.api.AccountBooksResource.AddressText;
+import dev.rensa.explorer.api.query.HoldReader;
+import dev.rensa.explorer.api.view.HoldInfo;
+import dev.rensa.protocol.api.TextFormats;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
 import jakarta.ws.rs.DefaultValue;
@@ -16,6 +15,7 @@ import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.MediaType;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.jspecify.annotations.Nullable;
 
 /** Holds and exchanges. */
 @Path("/api")

@@ -1,7 +1,5 @@
 package dev.rensa.explorer.index;
 
-import java.util.HashSet;
-import java.util.Set;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.execution.Effect;
 import dev.rensa.protocol.state.AccountState;
@@ -11,8 +9,10 @@ import dev.rensa.service.database.Sql;
 import java.sql.SQLException;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /**

@@ -1,15 +1,9 @@
 package dev.rensa.explorer.index;
 
-import java.util.ArrayList;
-import dev.rensa.protocol.asset.Day;
-import java.util.HexFormat;
-import dev.rensa.protocol.transaction.HoldOperation;
-import dev.rensa.protocol.transaction.HoldTerms;
-import dev.rensa.protocol.state.OpenHold;
-import dev.rensa.protocol.transaction.CoinTransaction;
 import dev.rensa.protocol.api.asset.OperationView;
 import dev.rensa.protocol.asset.AssetDefinition;
 import dev.rensa.protocol.asset.AssetId;
+import dev.rensa.protocol.asset.Day;
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.block.BlockHeader;
 import dev.rensa.protocol.block.RulesVersion;
@@ -20,14 +14,20 @@ import dev.rensa.protocol.state.AssetState;
 import dev.rensa.protocol.state.HashedEntry;
 import dev.rensa.protocol.state.Lot;
 import dev.rensa.protocol.state.LotKey;
+import dev.rensa.protocol.state.OpenHold;
 import dev.rensa.protocol.state.StateEntry;
 import dev.rensa.protocol.transaction.AssetOperation;
 import dev.rensa.protocol.transaction.AssetTransaction;
+import dev.rensa.protocol.transaction.CoinTransaction;
+import dev.rensa.protocol.transaction.HoldOperation;
+import dev.rensa.protocol.transaction.HoldTerms;
 import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.service.database.Sql;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -82,7 +82,12 @@ final class AssetIndexWriter {
 
     /** What one block adds. The changes of lots are grouped by symbol. */
     private record BlockRows(
-            Map<String, Map<LotKey, Long>> changes, Set<Party> parties, Set<Named> assets, Set<Named> memos, Set<Named> holds, List<HoldOperation> holdOperations) {}
+            Map<String, Map<LotKey, Long>> changes,
+            Set<Party> parties,
+            Set<Named> assets,
+            Set<Named> memos,
+            Set<Named> holds,
+            List<HoldOperation> holdOperations) {}
 
     AssetIndexWriter(Sql sql) {
         this.sql = sql;
@@ -131,7 +136,10 @@ final class AssetIndexWriter {
         for (Map.Entry<String, Map<LotKey, Long>> asset : held.entrySet()) {
             lots.add(asset.getKey(), height, asset.getValue());
         }
-        holds.open(entries.stream().filter(OpenHold.class::isInstance).map(it -> ((OpenHold) it).terms()).toList());
+        holds.open(entries.stream()
+                .filter(OpenHold.class::isInstance)
+                .map(it -> ((OpenHold) it).terms())
+                .toList());
     }
 
     /**
@@ -149,7 +157,10 @@ final class AssetIndexWriter {
 
     /** A version without holds leaves their tables filled when it begins the index again, and stops before rules 4. */
     private void forgetHoldsOfFormerIndex(long tipHeight) throws SQLException {
-        boolean isBeforeHolds = sql.first("SELECT header FROM block WHERE height = ?", row -> BlockHeader.decode(row.getBytes(1)), tipHeight)
+        boolean isBeforeHolds = sql.first(
+                        "SELECT header FROM block WHERE height = ?",
+                        row -> BlockHeader.decode(row.getBytes(1)),
+                        tipHeight)
                 .filter(tip -> tip.version() < RulesVersion.HOLDS)
                 .isPresent();
         if (isBeforeHolds) {
@@ -250,7 +261,12 @@ final class AssetIndexWriter {
     private BlockRows rowsOf(long height, long timeMillis, List<Transaction> transactions) throws SQLException {
         // The sets are sorted, because a sender can choose memos whose hash codes collide.
         BlockRows rows = new BlockRows(
-                new HashMap<>(), new TreeSet<>(Party.ORDER), new TreeSet<>(Named.ORDER), new TreeSet<>(Named.ORDER), new TreeSet<>(Named.ORDER), new ArrayList<>());
+                new HashMap<>(),
+                new TreeSet<>(Party.ORDER),
+                new TreeSet<>(Named.ORDER),
+                new TreeSet<>(Named.ORDER),
+                new TreeSet<>(Named.ORDER),
+                new ArrayList<>());
         for (int position = 0; position < transactions.size(); position++) {
             PublicKey sender = transactions.get(position).sender();
             long place = Place.of(height, position);
@@ -306,7 +322,12 @@ final class AssetIndexWriter {
     }
 
     private static void addAsset(
-            BlockRows rows, AssetDefinition asset, AssetOperation operation, PublicKey sender, long place, long timeMillis) {
+            BlockRows rows,
+            AssetDefinition asset,
+            AssetOperation operation,
+            PublicKey sender,
+            long place,
+            long timeMillis) {
         AssetId id = asset.id();
         List<LotChange> changes = LotChange.of(operation, sender).stream()
                 .filter(it -> it.lot().asset().equals(id))
@@ -314,13 +335,18 @@ final class AssetIndexWriter {
         // What a late hold returns to an expired lot is left out, so that the lot still says what expired on its day.
         Day today = asset.dayAt(timeMillis);
         changes.stream()
-                .filter(it -> !(operation instanceof HoldOperation && it.lot().lastDay().isBefore(today)))
+                .filter(it -> !(operation instanceof HoldOperation
+                        && it.lot().lastDay().isBefore(today)))
                 .forEach(it -> rows.changes()
                         .computeIfAbsent(asset.symbol(), _ -> new HashMap<>())
                         .merge(it.lot(), it.change(), Long::sum));
         List<PublicKey> holders = changes.stream().map(LotChange::holder).toList();
-        forEachPair(operation, sender, (account, other) -> rows.parties()
-                .add(new Party(account, asset.symbol(), place, other, operation.memo(), holders.contains(account))));
+        forEachPair(
+                operation,
+                sender,
+                (account, other) -> rows.parties()
+                        .add(new Party(
+                                account, asset.symbol(), place, other, operation.memo(), holders.contains(account))));
         rows.assets().add(new Named(asset.symbol(), place));
     }
 
@@ -330,14 +356,17 @@ final class AssetIndexWriter {
         rows.holds().add(new Named(terms.id().toHex(), place));
         if (terms.held().isCoins() || (terms.hasPrice() && terms.price().isCoins())) {
             forEachPair(hold, sender, (account, other) -> {
-                boolean moves = hold.changes().stream().anyMatch(it -> it.leg().isCoins() && it.account().equals(account));
-                rows.parties().add(new Party(account, moves ? COINS_MOVED : COINS_NAMED, place, other, hold.memo(), moves));
+                boolean moves = hold.changes().stream()
+                        .anyMatch(it -> it.leg().isCoins() && it.account().equals(account));
+                rows.parties()
+                        .add(new Party(account, moves ? COINS_MOVED : COINS_NAMED, place, other, hold.memo(), moves));
             });
         }
     }
 
     /** Each account that takes part in an operation with each other one, or with itself if it is alone. */
-    private static void forEachPair(AssetOperation operation, PublicKey sender, BiConsumer<PublicKey, PublicKey> action) {
+    private static void forEachPair(
+            AssetOperation operation, PublicKey sender, BiConsumer<PublicKey, PublicKey> action) {
         Stream<PublicKey> named = operation instanceof HoldOperation hold
                 ? Stream.of(hold.terms().payer(), hold.terms().payee())
                 : Stream.of(
@@ -345,7 +374,8 @@ final class AssetIndexWriter {
                                 OperationView.recipientOf(operation),
                                 OperationView.shopOf(operation))
                         .flatMap(Optional::stream);
-        List<PublicKey> accounts = Stream.concat(Stream.of(sender), named).distinct().toList();
+        List<PublicKey> accounts =
+                Stream.concat(Stream.of(sender), named).distinct().toList();
         accounts.forEach(account -> accounts.stream()
                 .filter(other -> accounts.size() == 1 || !other.equals(account))
                 .forEach(other -> action.accept(account, other)));
@@ -366,7 +396,12 @@ final class AssetIndexWriter {
 
     private Optional<AssetDefinition> definitionOf(AssetId id) throws SQLException {
         if (!definitions.containsKey(id)) {
-            definitions.put(id, sql.first("SELECT definition FROM asset WHERE id = ?", row -> AssetDefinition.decode(row.getBytes(1)), id.toBytes()));
+            definitions.put(
+                    id,
+                    sql.first(
+                            "SELECT definition FROM asset WHERE id = ?",
+                            row -> AssetDefinition.decode(row.getBytes(1)),
+                            id.toBytes()));
         }
         return definitions.getOrDefault(id, Optional.empty());
     }

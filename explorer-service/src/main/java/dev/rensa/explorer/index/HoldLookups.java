@@ -1,18 +1,18 @@
 package dev.rensa.explorer.index;
 
 import dev.rensa.protocol.asset.AssetId;
-import dev.rensa.protocol.codec.ByteReader;
-import dev.rensa.service.database.Database;
 import dev.rensa.protocol.asset.Day;
+import dev.rensa.protocol.codec.ByteReader;
 import dev.rensa.protocol.crypto.Hash;
+import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.transaction.HoldTerms;
 import dev.rensa.protocol.transaction.Leg;
-import java.util.List;
-import java.util.Optional;
-import dev.rensa.protocol.crypto.PublicKey;
-import java.sql.SQLException;
+import dev.rensa.service.database.Database;
 import jakarta.inject.Singleton;
 import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Optional;
 
 /** What the index knows about holds, from any thread. */
 @Singleton
@@ -42,7 +42,8 @@ public final class HoldLookups {
                     id.toBytes(),
                     limit);
             return new Trail(
-                    sql.first("SELECT terms FROM open_hold WHERE id = ?", HoldLookups::terms, id.toBytes()), transactions);
+                    sql.first("SELECT terms FROM open_hold WHERE id = ?", HoldLookups::terms, id.toBytes()),
+                    transactions);
         });
     }
 
@@ -68,7 +69,8 @@ public final class HoldLookups {
 
     /** The ids that begin with 1 to 64 hexadecimal digits in lower case. */
     public List<Hash> byIdPrefix(String hexPrefix, int limit) {
-        String some = "SELECT * FROM (SELECT DISTINCT id FROM %1$s WHERE id BETWEEN ? AND ? ORDER BY id LIMIT ?) AS part";
+        String some =
+                "SELECT * FROM (SELECT DISTINCT id FROM %1$s WHERE id BETWEEN ? AND ? ORDER BY id LIMIT ?) AS part";
         List<Object> range = List.of(ChainQueries.bytes(hexPrefix, '0'), ChainQueries.bytes(hexPrefix, 'f'), limit);
         return database.query(
                 some.formatted("hold_transaction") + " UNION " + some.formatted("open_hold") + " ORDER BY id LIMIT ?",

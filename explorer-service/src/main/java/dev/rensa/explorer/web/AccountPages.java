@@ -2,12 +2,12 @@ package dev.rensa.explorer.web;
 
 import static dev.rensa.explorer.web.PageQueryFilter.filled;
 
-import dev.rensa.explorer.api.query.HoldReader;
 import dev.rensa.explorer.api.query.AccountReader;
 import dev.rensa.explorer.api.query.AccountStatements;
 import dev.rensa.explorer.api.query.AssetReader;
 import dev.rensa.explorer.api.query.ChainReader;
 import dev.rensa.explorer.api.query.EntryChoice;
+import dev.rensa.explorer.api.query.HoldReader;
 import dev.rensa.explorer.api.view.AccountAssetsInfo;
 import dev.rensa.service.books.BookPeriod;
 import dev.rensa.service.http.ProblemException;
@@ -50,7 +50,8 @@ public class AccountPages {
             ChainReader chain,
             AccountReader accounts,
             AssetReader assets,
-            AccountStatements statements, HoldReader holds) {
+            AccountStatements statements,
+            HoldReader holds) {
         this.desk = desk;
         this.chain = chain;
         this.accounts = accounts;
@@ -90,8 +91,8 @@ public class AccountPages {
                         accounts.history(address, listed, after),
                         after != null,
                         held(address),
- holds.of(address, "outgoing", null, HOLDS),
- holds.of(address, "incoming", null, HOLDS),
+                        holds.of(address, "outgoing", null, HOLDS),
+                        holds.of(address, "incoming", null, HOLDS),
                         symbols(address, choice),
                         choice,
                         reader.ages()));

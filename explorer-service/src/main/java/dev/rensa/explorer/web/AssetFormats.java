@@ -1,10 +1,9 @@
 package dev.rensa.explorer.web;
 
 import dev.rensa.explorer.api.view.AccountHistoryInfo;
-import dev.rensa.explorer.api.view.HoldInfo;
-import java.util.Optional;
 import dev.rensa.explorer.api.view.AccountInfo;
 import dev.rensa.explorer.api.view.AccountStatementInfo.StatementRowInfo;
+import dev.rensa.explorer.api.view.HoldInfo;
 import dev.rensa.explorer.api.view.OperationInfo;
 import dev.rensa.explorer.api.view.TransactionInfo;
 import dev.rensa.protocol.api.asset.StatementView;
@@ -22,6 +21,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Assets as people read them; usable in templates as if they were properties. */
@@ -129,7 +129,11 @@ final class AssetFormats {
     /** What an operation on a hold reserves, takes or releases; null for other operations. */
     static HoldInfo.@Nullable LegInfo moved(OperationInfo operation) {
         HoldInfo.HoldTermsInfo hold = operation.hold();
-        return hold == null ? null : hold.held().withAmount(Objects.requireNonNullElse(operation.taken(), hold.held().amount()));
+        return hold == null
+                ? null
+                : hold.held()
+                        .withAmount(Objects.requireNonNullElse(
+                                operation.taken(), hold.held().amount()));
     }
 
     /** What a take leaves to the payer; null if that is nothing. */
@@ -175,7 +179,12 @@ final class AssetFormats {
     }
 
     static OperationDigest digestOf(TransactionInfo transaction, String asset) {
-        return OperationDigest.of(transaction, it -> it.asset().equals(asset)
-                || Optional.ofNullable(it.hold()).map(HoldInfo.HoldTermsInfo::price).filter(price -> asset.equals(price.asset())).isPresent());
+        return OperationDigest.of(
+                transaction,
+                it -> it.asset().equals(asset)
+                        || Optional.ofNullable(it.hold())
+                                .map(HoldInfo.HoldTermsInfo::price)
+                                .filter(price -> asset.equals(price.asset()))
+                                .isPresent());
     }
 }

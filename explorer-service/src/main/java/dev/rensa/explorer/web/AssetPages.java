@@ -1,6 +1,5 @@
 package dev.rensa.explorer.web;
 
-import java.util.Optional;
 import dev.rensa.explorer.api.query.AssetReader;
 import dev.rensa.explorer.api.view.AssetInfo;
 import dev.rensa.protocol.api.asset.StatementView;
@@ -15,6 +14,7 @@ import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.time.LocalDate;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** The list of assets, and the page of each. */
@@ -61,12 +61,13 @@ public class AssetPages {
             StatementView statement =
                     assets.statement(asset.id(), month, PageQueryFilter.filled(from), PageQueryFilter.filled(to));
             String only = PageQueryFilter.filled(shop);
-            Optional<AssetInfo.HoldersInfo> holders = indexed ? Optional.of(assets.holders(asset.id(), HOLDERS)) : Optional.empty();
+            Optional<AssetInfo.HoldersInfo> holders =
+                    indexed ? Optional.of(assets.holders(asset.id(), HOLDERS)) : Optional.empty();
             return Pages.asset(
                     asset,
                     AssetSheet.of(assets.days(asset.id(), chartStart, null)),
                     holders.map(AssetInfo.HoldersInfo::largest).orElse(List.of()),
- holders.map(AssetInfo.HoldersInfo::inHolds).orElse(0L),
+                    holders.map(AssetInfo.HoldersInfo::inHolds).orElse(0L),
                     statement,
                     only == null ? null : assets.shops(asset.id(), statement.from(), statement.to(), only, null, 1),
                     indexed

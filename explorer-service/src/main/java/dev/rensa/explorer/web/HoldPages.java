@@ -2,8 +2,6 @@ package dev.rensa.explorer.web;
 
 import dev.rensa.explorer.api.query.ChainReader;
 import dev.rensa.explorer.api.query.HoldReader;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
 import io.vertx.core.http.HttpServerRequest;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
@@ -13,6 +11,8 @@ import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /** The page of a hold, and the whole lists of an account's open holds. */
 @Path("/")
@@ -44,9 +44,12 @@ public class HoldPages {
             @PathParam("address") String address,
             @QueryParam("direction") @Nullable String direction,
             @QueryParam("after") @Nullable String after) {
-        return desk.page(request, "", _ -> Pages.holds(
-                chain.requireAddress(address),
-                Objects.requireNonNullElse(direction, "outgoing"),
-                holds.of(address, direction, after, PAGE)));
+        return desk.page(
+                request,
+                "",
+                _ -> Pages.holds(
+                        chain.requireAddress(address),
+                        Objects.requireNonNullElse(direction, "outgoing"),
+                        holds.of(address, direction, after, PAGE)));
     }
 }

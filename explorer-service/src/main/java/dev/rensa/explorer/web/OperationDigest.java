@@ -1,6 +1,5 @@
 package dev.rensa.explorer.web;
 
-import java.util.Optional;
 import dev.rensa.explorer.api.view.HoldInfo.HoldTermsInfo;
 import dev.rensa.explorer.api.view.HoldInfo.LegInfo;
 import dev.rensa.explorer.api.view.OperationInfo;
@@ -12,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -77,12 +77,13 @@ public record OperationDigest(@Nullable OperationInfo first, long more, List<Sum
                 && Objects.equals(one.holder(), other.holder())
                 && Objects.equals(one.recipient(), other.recipient())
                 && Objects.equals(one.shop(), other.shop())
- && Objects.equals(one.hold(), other.hold());
+                && Objects.equals(one.hold(), other.hold());
     }
 
     /** Only amounts of one kind are added: an issue and a redemption have no common sum. */
     private static List<Sum> sums(List<OperationInfo> operations) {
-        List<OperationInfo> movements = operations.stream().filter(OperationDigest::hasAmount).toList();
+        List<OperationInfo> movements =
+                operations.stream().filter(OperationDigest::hasAmount).toList();
         List<OperationInfo> alike = movements.stream()
                 .filter(it -> it.kind().equals(movements.getFirst().kind()))
                 .toList();
@@ -102,7 +103,13 @@ public record OperationDigest(@Nullable OperationInfo first, long more, List<Sum
     private static LegInfo amount(OperationInfo it) {
         return Objects.requireNonNullElseGet(
                 AssetFormats.moved(it),
-                () -> new LegInfo(it.asset(), it.symbol(), it.decimals(), it.lastDay(), Objects.requireNonNull(it.amount()), it.quantity()));
+                () -> new LegInfo(
+                        it.asset(),
+                        it.symbol(),
+                        it.decimals(),
+                        it.lastDay(),
+                        Objects.requireNonNull(it.amount()),
+                        it.quantity()));
     }
 
     private static Stream<Sum> byAsset(Stream<LegInfo> amounts) {
@@ -113,7 +120,8 @@ public record OperationDigest(@Nullable OperationInfo first, long more, List<Sum
 
     private static Sum sum(List<LegInfo> ofOneAsset) {
         LegInfo any = ofOneAsset.getFirst();
-        BigInteger units = ofOneAsset.stream().map(it -> BigInteger.valueOf(it.amount())).reduce(BigInteger.ZERO, BigInteger::add);
+        BigInteger units =
+                ofOneAsset.stream().map(it -> BigInteger.valueOf(it.amount())).reduce(BigInteger.ZERO, BigInteger::add);
         return new Sum(
                 Formats.decimal(units, Objects.requireNonNullElse(any.decimals(), 0)), AssetFormats.assetName(any));
     }

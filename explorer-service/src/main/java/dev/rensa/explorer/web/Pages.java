@@ -1,6 +1,5 @@
 package dev.rensa.explorer.web;
 
-import dev.rensa.explorer.api.view.HoldInfo;
 import dev.rensa.explorer.api.query.EntryChoice;
 import dev.rensa.explorer.api.view.AccountAssetsInfo;
 import dev.rensa.explorer.api.view.AccountHistoryInfo;
@@ -11,6 +10,7 @@ import dev.rensa.explorer.api.view.AssetInfo;
 import dev.rensa.explorer.api.view.BalancesInfo;
 import dev.rensa.explorer.api.view.BlockInfo;
 import dev.rensa.explorer.api.view.FinalityInfo;
+import dev.rensa.explorer.api.view.HoldInfo;
 import dev.rensa.explorer.api.view.LabInfo;
 import dev.rensa.explorer.api.view.ReorganisationInfo;
 import dev.rensa.explorer.api.view.SearchInfo;
@@ -81,8 +81,8 @@ final class Pages {
             AccountHistoryInfo history,
             boolean paged,
             @Nullable AccountAssetsInfo held,
- HoldInfo.AccountHoldsInfo outgoing,
- HoldInfo.AccountHoldsInfo incoming,
+            HoldInfo.AccountHoldsInfo outgoing,
+            HoldInfo.AccountHoldsInfo incoming,
             List<String> symbols,
             EntryChoice choice,
             Ages age);
@@ -100,7 +100,7 @@ final class Pages {
             AssetInfo asset,
             AssetSheet sheet,
             List<AssetInfo.HolderInfo> holders,
- long inHolds,
+            long inHolds,
             StatementView statement,
             @Nullable ShopsPage asked,
             AssetInfo.AssetHistoryInfo history,

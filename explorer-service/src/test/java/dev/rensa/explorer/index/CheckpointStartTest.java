@@ -2,9 +2,6 @@ package dev.rensa.explorer.index;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rensa.protocol.transaction.HoldTerms;
-import dev.rensa.protocol.transaction.Leg;
-import dev.rensa.protocol.state.OpenHold;
 import dev.rensa.explorer.fixture.Cafe;
 import dev.rensa.explorer.fixture.FakeNode;
 import dev.rensa.explorer.fixture.TestChain;
@@ -20,9 +17,12 @@ import dev.rensa.protocol.state.AssetState;
 import dev.rensa.protocol.state.BucketRoots;
 import dev.rensa.protocol.state.Lot;
 import dev.rensa.protocol.state.LotKey;
+import dev.rensa.protocol.state.OpenHold;
 import dev.rensa.protocol.state.StateBucket;
 import dev.rensa.protocol.state.StateEntry;
 import dev.rensa.protocol.transaction.AssetOperation;
+import dev.rensa.protocol.transaction.HoldTerms;
+import dev.rensa.protocol.transaction.Leg;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -47,7 +47,8 @@ class CheckpointStartTest {
     private static final PublicKey ALICE = TestNetwork.ALICE.publicKey();
     private static final PublicKey BOB = TestNetwork.BOB.publicKey();
 
-    private static final HoldTerms HOLD = new HoldTerms(ALICE, BOB, new Leg(Cafe.POINT.id(), Cafe.JUNE, 30), Leg.NONE, 1, 0, "");
+    private static final HoldTerms HOLD =
+            new HoldTerms(ALICE, BOB, new Leg(Cafe.POINT.id(), Cafe.JUNE, 30), Leg.NONE, 1, 0, "");
 
     @TempDir
     private Path folder;
@@ -59,7 +60,7 @@ class CheckpointStartTest {
             new AssetState(Cafe.POINT.id(), Cafe.POINT, BOB, 1_050, 400),
             new Lot(new LotKey(ALICE, Cafe.POINT.id(), Cafe.JUNE), 600),
             new Lot(new LotKey(BOB, Cafe.POINT.id(), Cafe.JANUARY), 50),
- OpenHold.of(HOLD)));
+            OpenHold.of(HOLD)));
     private final FakeNode node = new FakeNode(1, TestChain.start().withEmpty(2)) {
         @Override
         public Optional<byte[]> statePage(long height, byte[] after) {

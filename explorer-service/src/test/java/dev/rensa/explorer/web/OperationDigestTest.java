@@ -53,12 +53,15 @@ class OperationDigestTest {
                 .allMatch(it -> it.names("guest") && it.names("hotel"))
                 .map(it -> it.paysCoinsToPayer("guest"))
                 .containsExactly(false, true, false, true);
-        assertThat(new TransactionTrace(null, null, true, "", with(part)).replacementPaysNobody()).isFalse();
-        assertThat(new TransactionTrace(null, null, true, "", with(placed)).replacementReserves()).isTrue();
+        assertThat(new TransactionTrace(null, null, true, "", with(part)).replacementPaysNobody())
+                .isFalse();
+        assertThat(new TransactionTrace(null, null, true, "", with(placed)).replacementReserves())
+                .isTrue();
     }
 
     private static OperationInfo onHold(String kind, HoldInfo.HoldTermsInfo terms, Long taken) {
-        return new OperationInfo(kind, "0", null, null, null, null, null, null, null, null, null, null, "", null, null, terms, taken);
+        return new OperationInfo(
+                kind, "0", null, null, null, null, null, null, null, null, null, null, "", null, null, terms, taken);
     }
 
     private static TransactionInfo with(OperationInfo... operations) {
@@ -68,6 +71,7 @@ class OperationDigestTest {
 
     private static OperationInfo operation(String kind, String holder, String recipient, Long amount, String memo) {
         return new OperationInfo(
-                kind, "a", "POINT", 0, holder, recipient, null, amount, null, null, null, null, memo, null, null, null, null);
+                kind, "a", "POINT", 0, holder, recipient, null, amount, null, null, null, null, memo, null, null, null,
+                null);
     }
 }

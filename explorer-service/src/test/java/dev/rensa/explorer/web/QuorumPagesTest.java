@@ -1,8 +1,5 @@
 package dev.rensa.explorer.web;
 
-import dev.rensa.explorer.fixture.Market;
-import io.restassured.path.json.JsonPath;
-import dev.rensa.protocol.joint.Ecdsa;
 import static dev.rensa.explorer.fixture.TestNetwork.ALICE;
 import static dev.rensa.explorer.fixture.TestNetwork.address;
 import static dev.rensa.explorer.fixture.VotingNetwork.CHAIN;
@@ -19,14 +16,17 @@ import static org.hamcrest.Matchers.is;
 
 import dev.rensa.explorer.fixture.Cafe;
 import dev.rensa.explorer.fixture.FakeVotes;
+import dev.rensa.explorer.fixture.Market;
 import dev.rensa.explorer.fixture.TestNetwork;
 import dev.rensa.explorer.fixture.VotingNetwork;
 import dev.rensa.fixture.Patience;
 import dev.rensa.protocol.genesis.GenesisDocument;
+import dev.rensa.protocol.joint.Ecdsa;
 import dev.rensa.protocol.receipt.Receipt;
 import io.quarkus.test.common.TestResourceScope;
 import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
+import io.restassured.path.json.JsonPath;
 import io.restassured.response.ValidatableResponse;
 import java.time.Duration;
 import java.util.List;
@@ -212,9 +212,11 @@ class QuorumPagesTest {
     void shouldShowAHoldFromItsBeginningToItsEnd() {
         String exchange = "/hold/" + Market.EXCHANGED.id();
         String partner = "/address/" + address(Market.PARTNER);
-        List<String> ids = CHAIN.tip().transactions().stream().map(it -> it.id().toHex()).toList();
+        List<String> ids =
+                CHAIN.tip().transactions().stream().map(it -> it.id().toHex()).toList();
 
-        assertThat(words(exchange, "en")).contains("Hold exchanged", "5 POINT ⇄ 2 RNS", "Price 2 RNS", "&lt;b&gt;points");
+        assertThat(words(exchange, "en"))
+                .contains("Hold exchanged", "5 POINT ⇄ 2 RNS", "Price 2 RNS", "&lt;b&gt;points");
         assertThat(words(exchange, "ja")).contains("仮押さえ 交換済み", "対価 2 RNS");
         assertThat(words("/hold/" + Market.TAKEN.id(), "en")).contains("Hold taken", "Taken 2.4 RNS Returned 0.6 RNS");
         assertThat(words("/hold/" + Market.OPEN.id(), "en")).contains("Hold open", "reserved, not paid");
@@ -223,9 +225,12 @@ class QuorumPagesTest {
         assertThat(words("/tx/" + ids.get(0), "en")).contains("3 RNS Reserved, not paid.");
         assertThat(words("/tx/" + ids.get(2), "en")).contains("2.4 RNS Returned 0.6 RNS");
         assertThat(words("/tx/" + ids.get(3), "en")).contains("5 POINT ⇄ 2 RNS", "Price paid 2 RNS");
-        assertThat(words(partner, "en")).contains("In holds 5 POINT", "Holds placed by this account", "+5 POINT −2 RNS");
-        assertThat(words("/address/" + address(TestNetwork.BOB) + "/holds?direction=incoming", "en")).contains("5 POINT ⇄ 2.5 RNS open");
-        assertThat(words(partner + "/statement?from=2026-01-01", "en")).contains("take +2.4", "price −2", "Hold 5 POINT ⇄ 2 RNS");
+        assertThat(words(partner, "en"))
+                .contains("In holds 5 POINT", "Holds placed by this account", "+5 POINT −2 RNS");
+        assertThat(words("/address/" + address(TestNetwork.BOB) + "/holds?direction=incoming", "en"))
+                .contains("5 POINT ⇄ 2.5 RNS open");
+        assertThat(words(partner + "/statement?from=2026-01-01", "en"))
+                .contains("take +2.4", "price −2", "Hold 5 POINT ⇄ 2 RNS");
         assertThat(words("/asset/POINT", "en")).contains("In holds 5");
         get("/api" + exchange).then().body("state", is("exchanged")).body("steps.kind", contains("hold", "take"));
         get("/api/tx/" + ids.get(2)).then().body("amount", is(0)).body("operations.taken", contains(240_000_000));

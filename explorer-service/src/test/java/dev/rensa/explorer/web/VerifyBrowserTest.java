@@ -10,15 +10,13 @@ import static dev.rensa.explorer.fixture.VotingNetwork.MEMO;
 import static dev.rensa.explorer.fixture.VotingNetwork.PAYMENT;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.HashMap;
-import java.util.Map;
-import dev.rensa.explorer.fixture.Market;
-import dev.rensa.explorer.fixture.TestNetwork;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.ColorScheme;
 import com.microsoft.playwright.options.FilePayload;
 import dev.rensa.explorer.fixture.FakeVotes;
+import dev.rensa.explorer.fixture.Market;
+import dev.rensa.explorer.fixture.TestNetwork;
 import dev.rensa.explorer.fixture.VotingNetwork;
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.block.BlockHeader;
@@ -36,8 +34,10 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
@@ -226,7 +226,9 @@ class VerifyBrowserTest extends BrowserStories {
         assertThat(shown.get("offer")).contains("not paid", "Price asked 5 RNS").doesNotContain("Price paid");
         assertThat(shown.get("partial-take")).contains("Take 240 RNS", "Returned 60 RNS");
         assertThat(shown.get("points-exchange")).contains("Exchange 300 POINT", "Price paid 120.5 MILE");
-        assertThat(shown.get("release")).contains("Release 2 RNS Nothing was paid.").doesNotContain("Price");
+        assertThat(shown.get("release"))
+                .contains("Release 2 RNS Nothing was paid.")
+                .doesNotContain("Price");
         choose(page, "#receipt", Files.readString(folder.resolve("several.json")));
         Browser.picture(page, "verify-holds", true);
         Browser.mustBeOpenToAll(page);
@@ -239,12 +241,14 @@ class VerifyBrowserTest extends BrowserStories {
             page.navigate("/address/" + TestNetwork.address(Market.PARTNER));
             for (String link : List.of("#holds a.main", "#hold a.main", ".operations a[href*='/hold/']")) {
                 assertThat(page.locator(link)).isVisible();
-                assertThat(page.evaluate("document.documentElement.scrollWidth")).isEqualTo(width);
+                assertThat(page.evaluate("document.documentElement.scrollWidth"))
+                        .isEqualTo(width);
                 Browser.picture(page, "hold-" + width + "-" + link.replaceAll("\\W", ""), true);
                 Browser.mustBeOpenToAll(page);
                 page.locator(link).click();
             }
-            assertThat(page.locator("#hold .identity")).containsText(Market.OPEN.id().toHex());
+            assertThat(page.locator("#hold .identity"))
+                    .containsText(Market.OPEN.id().toHex());
         }
     }
 

@@ -1,6 +1,5 @@
 package dev.rensa.explorer.api.query;
 
-import dev.rensa.protocol.state.LotKey;
 import dev.rensa.explorer.api.problem.ExplorerProblem;
 import dev.rensa.explorer.api.view.AccountHistoryInfo;
 import dev.rensa.explorer.api.view.AccountHistoryInfo.EntryInfo;
@@ -21,6 +20,7 @@ import dev.rensa.protocol.asset.AssetDefinition;
 import dev.rensa.protocol.asset.AssetId;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.execution.LotChange;
+import dev.rensa.protocol.state.LotKey;
 import dev.rensa.protocol.transaction.AssetTransaction;
 import dev.rensa.protocol.transaction.CoinTransaction;
 import dev.rensa.protocol.transaction.Transaction;
@@ -150,7 +150,8 @@ public class AccountReader {
                         : null);
     }
 
-    private List<AccountHistoryInfo.AssetChangeInfo> assetChanges(AssetTransaction transaction, PublicKey key, long timeMillis) {
+    private List<AccountHistoryInfo.AssetChangeInfo> assetChanges(
+            AssetTransaction transaction, PublicKey key, long timeMillis) {
         Map<AssetId, Long> changes = new LinkedHashMap<>();
         transaction.operations().stream()
                 .flatMap(operation -> LotChange.of(operation, transaction.sender()).stream())
@@ -168,7 +169,9 @@ public class AccountReader {
 
     /** A late hold can return to a lot that counts no longer. */
     private boolean isExpired(LotKey lot, long timeMillis) {
-        return queries.definition(lot.asset()).filter(asset -> lot.lastDay().isBefore(asset.dayAt(timeMillis))).isPresent();
+        return queries.definition(lot.asset())
+                .filter(asset -> lot.lastDay().isBefore(asset.dayAt(timeMillis)))
+                .isPresent();
     }
 
     static String kind(AccountEntry entry, PublicKey key) {

@@ -1,12 +1,11 @@
 package dev.rensa.explorer.api.query;
 
-import dev.rensa.protocol.transaction.HoldOperation;
-import dev.rensa.protocol.api.hold.HoldView;
-import dev.rensa.explorer.api.view.HoldViews;
 import dev.rensa.explorer.api.view.AccountStatementInfo.StatementRowInfo;
+import dev.rensa.explorer.api.view.HoldViews;
 import dev.rensa.explorer.index.AccountEntry;
 import dev.rensa.protocol.address.Address;
 import dev.rensa.protocol.api.asset.OperationView;
+import dev.rensa.protocol.api.hold.HoldView;
 import dev.rensa.protocol.asset.AssetDefinition;
 import dev.rensa.protocol.asset.AssetId;
 import dev.rensa.protocol.asset.Day;
@@ -16,6 +15,7 @@ import dev.rensa.protocol.state.Lot;
 import dev.rensa.protocol.transaction.AssetOperation;
 import dev.rensa.protocol.transaction.AssetTransaction;
 import dev.rensa.protocol.transaction.CoinTransaction;
+import dev.rensa.protocol.transaction.HoldOperation;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -36,7 +36,13 @@ final class AccountRows {
     private long balance;
 
     /** @param expiries the lots that expire among these rows, by their last days */
-    AccountRows(String prefix, PublicKey key, Optional<AssetDefinition> asset, long opening, List<Lot> expiries, HoldViews holds) {
+    AccountRows(
+            String prefix,
+            PublicKey key,
+            Optional<AssetDefinition> asset,
+            long opening,
+            List<Lot> expiries,
+            HoldViews holds) {
         this.holds = holds;
         this.prefix = prefix;
         this.key = key;
@@ -73,7 +79,14 @@ final class AccountRows {
             }
             case AssetTransaction it -> {
                 if (asset.isEmpty() && it.sender().equals(key)) {
-                    add("fee", entry, null, "", Day.NEVER, -it.fee().mon(), it.fee().mon());
+                    add(
+                            "fee",
+                            entry,
+                            null,
+                            "",
+                            Day.NEVER,
+                            -it.fee().mon(),
+                            it.fee().mon());
                 }
                 it.operations().forEach(operation -> add(entry, operation, it.sender()));
             }
@@ -133,14 +146,17 @@ final class AccountRows {
                     memo,
                     lastDay.toText(),
                     change,
-                    fee, balance, null));
+                    fee,
+                    balance,
+                    null));
         }
     }
 
     /** What a late hold returns to an expired lot expires at once, in a row of its own. */
     private void add(AccountEntry entry, HoldChanges.Row change) {
         add(change.kind(), entry, change, change.amount());
-        if (asset.filter(it -> change.lastDay().isBefore(it.dayAt(entry.timestampMillis()))).isPresent()) {
+        if (asset.filter(it -> change.lastDay().isBefore(it.dayAt(entry.timestampMillis())))
+                .isPresent()) {
             add("expiry", entry, change, -change.amount());
         }
     }
@@ -162,7 +178,9 @@ final class AccountRows {
     }
 
     private static @Nullable String transactionOf(AccountEntry entry) {
-        return entry instanceof AccountEntry.Transfer it ? it.mined().transaction().id().toHex() : null;
+        return entry instanceof AccountEntry.Transfer it
+                ? it.mined().transaction().id().toHex()
+                : null;
     }
 
     private void expireUntil(long timeMillis) {
@@ -178,7 +196,9 @@ final class AccountRows {
                     "",
                     lot.stateKey().lastDay().toText(),
                     -lot.amount(),
-                    0, balance, null));
+                    0,
+                    balance,
+                    null));
         }
     }
 

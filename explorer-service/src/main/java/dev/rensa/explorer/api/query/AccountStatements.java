@@ -1,8 +1,8 @@
 package dev.rensa.explorer.api.query;
 
-import dev.rensa.explorer.api.view.HoldViews;
 import dev.rensa.explorer.api.problem.ExplorerProblem;
 import dev.rensa.explorer.api.view.AccountStatementInfo;
+import dev.rensa.explorer.api.view.HoldViews;
 import dev.rensa.explorer.index.AccountEntry;
 import dev.rensa.explorer.index.AccountHistory;
 import dev.rensa.explorer.index.AssetLookups;
@@ -139,7 +139,12 @@ public class AccountStatements {
                         .map(it -> lots.expiries(book.key(), it, from.timeMillis(), last.timeMillis()))
                         .orElse(List.of());
         AccountRows rows = new AccountRows(
-                book.genesis().addressPrefix(), book.key(), book.asset(), balance(book, first), expiries, new HoldViews(queries));
+                book.genesis().addressPrefix(),
+                book.key(),
+                book.asset(),
+                balance(book, first),
+                expiries,
+                new HoldViews(queries));
         if (withGenesis) {
             rows.addGenesis(from.timeMillis(), balance(book, from));
         }

@@ -1,9 +1,5 @@
 package dev.rensa.explorer.api.query;
 
-import java.util.List;
-import java.util.stream.Stream;
-import dev.rensa.protocol.asset.AssetId;
-import java.util.stream.Collectors;
 import dev.rensa.explorer.index.AccountEntry;
 import dev.rensa.explorer.index.AccountEntry.Reward;
 import dev.rensa.explorer.index.AccountEntry.Transfer;
@@ -12,6 +8,7 @@ import dev.rensa.explorer.index.EntryFilter;
 import dev.rensa.explorer.index.IndexCursor;
 import dev.rensa.explorer.index.IndexedTransaction;
 import dev.rensa.protocol.address.Address;
+import dev.rensa.protocol.asset.AssetId;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.transaction.CoinTransaction;
 import dev.rensa.protocol.transaction.Transaction;
@@ -23,7 +20,8 @@ import java.io.OutputStreamWriter;
 import java.io.Writer;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
-import java.util.Optional;
+import java.util.List;
+import java.util.stream.Stream;
 
 /** An account's history as a table (RFC 4180), newest first, written page by page. */
 @ApplicationScoped
@@ -76,15 +74,26 @@ public class HistoryCsv {
             Address other = new Address(prefix, out ? coins.recipient() : coins.sender());
             return List.of(row(mined, kind, other, coins.amount().mon(), fee, coins.memo()));
         }
-        // The fee of operations is a payment of 0 to the sender itself. The coins of holds have their own directions and
+        // The fee of operations is a payment of 0 to the sender itself. The coins of holds have their own directions
+        // and
         // a sign, so that no program takes them for payments.
         Stream<String> own = out ? Stream.of(row(mined, kind, new Address(prefix, key), 0, fee, "")) : Stream.empty();
-        return Stream.concat(own, HoldChanges.operationsOf(transaction)
-                        .flatMap(hold -> HoldChanges.of(hold, key, AssetId.ZERO))
-                        .map(it -> row(mined, it.kind(), new Address(prefix, it.other()), it.amount(), 0, it.terms().memo()))).toList();
+        return Stream.concat(
+                        own,
+                        HoldChanges.operationsOf(transaction)
+                                .flatMap(hold -> HoldChanges.of(hold, key, AssetId.ZERO))
+                                .map(it -> row(
+                                        mined,
+                                        it.kind(),
+                                        new Address(prefix, it.other()),
+                                        it.amount(),
+                                        0,
+                                        it.terms().memo())))
+                .toList();
     }
 
-    private static String row(IndexedTransaction mined, String direction, Address other, long amount, long fee, String memo) {
+    private static String row(
+            IndexedTransaction mined, String direction, Address other, long amount, long fee, String memo) {
         return String.join(
                         ",",
                         Instant.ofEpochMilli(mined.timestampMillis()).toString(),

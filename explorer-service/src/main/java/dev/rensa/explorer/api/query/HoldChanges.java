@@ -1,13 +1,14 @@
 package dev.rensa.explorer.api.query;
 
 import dev.rensa.protocol.asset.AssetId;
-import dev.rensa.protocol.transaction.AssetTransaction;
 import dev.rensa.protocol.asset.Day;
+import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.protocol.transaction.AssetTransaction;
 import dev.rensa.protocol.transaction.HoldOperation;
 import dev.rensa.protocol.transaction.HoldTerms;
-import dev.rensa.protocol.crypto.PublicKey;
-import java.util.stream.Stream;
 import dev.rensa.protocol.transaction.Transaction;
+import java.util.stream.Stream;
+
 /** Names what holds change in an account, as the rows of statements and tables do. */
 final class HoldChanges {
 
@@ -23,7 +24,9 @@ final class HoldChanges {
 
     static Stream<HoldOperation> operationsOf(Transaction transaction) {
         return transaction instanceof AssetTransaction it
-                ? it.operations().stream().filter(HoldOperation.class::isInstance).map(HoldOperation.class::cast)
+                ? it.operations().stream()
+                        .filter(HoldOperation.class::isInstance)
+                        .map(HoldOperation.class::cast)
                 : Stream.empty();
     }
 

@@ -1,31 +1,31 @@
 package dev.rensa.explorer.api.query;
 
-import dev.rensa.protocol.address.Address;
-import jakarta.enterprise.context.ApplicationScoped;
-import dev.rensa.explorer.index.ChainQueries;
 import dev.rensa.explorer.api.problem.ExplorerProblem;
-import dev.rensa.protocol.crypto.Hash;
-import java.util.HexFormat;
 import dev.rensa.explorer.api.view.HoldInfo;
-import dev.rensa.explorer.index.HoldLookups;
-import dev.rensa.protocol.transaction.HoldOperation;
-import dev.rensa.explorer.index.HoldSide;
-import dev.rensa.protocol.transaction.HoldTerms;
-import dev.rensa.protocol.api.hold.HoldView;
-import dev.rensa.explorer.api.view.HoldViews;
-import dev.rensa.explorer.index.IndexedTransaction;
-import dev.rensa.protocol.api.hold.LegView;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
-import dev.rensa.service.http.ProblemException;
-import dev.rensa.protocol.crypto.PublicKey;
-import java.util.stream.Stream;
-import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.explorer.api.view.HoldInfo.AccountHoldsInfo;
 import dev.rensa.explorer.api.view.HoldInfo.HoldStepInfo;
 import dev.rensa.explorer.api.view.HoldInfo.HoldTermsInfo;
 import dev.rensa.explorer.api.view.HoldInfo.OpenHoldInfo;
+import dev.rensa.explorer.api.view.HoldViews;
 import dev.rensa.explorer.api.view.SearchInfo.Match;
+import dev.rensa.explorer.index.ChainQueries;
+import dev.rensa.explorer.index.HoldLookups;
+import dev.rensa.explorer.index.HoldSide;
+import dev.rensa.explorer.index.IndexedTransaction;
+import dev.rensa.protocol.address.Address;
+import dev.rensa.protocol.api.hold.HoldView;
+import dev.rensa.protocol.api.hold.LegView;
+import dev.rensa.protocol.crypto.Hash;
+import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.protocol.transaction.HoldOperation;
+import dev.rensa.protocol.transaction.HoldTerms;
+import dev.rensa.protocol.transaction.Transaction;
+import dev.rensa.service.http.ProblemException;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Holds, for the API and the pages. They come from the index; only the ledger's time makes one late. */
 @ApplicationScoped
@@ -76,7 +76,9 @@ public class HoldReader {
                 taken == 0 ? null : terms.held().withAmount(taken),
                 returned == 0 ? null : terms.held().withAmount(returned),
                 steps.stream().map(step -> info(step, prefix)).toList(),
-                found.size() <= MAX_TRANSACTIONS && !steps.isEmpty() && steps.getFirst().operation() instanceof HoldOperation.Place);
+                found.size() <= MAX_TRANSACTIONS
+                        && !steps.isEmpty()
+                        && steps.getFirst().operation() instanceof HoldOperation.Place);
     }
 
     /**
@@ -90,7 +92,8 @@ public class HoldReader {
             throw ProblemException.malformed("`direction` must be outgoing or incoming");
         }
         if (after != null && !after.matches(CURSOR)) {
-            throw new ProblemException(ExplorerProblem.INVALID_CURSOR, "after must be the `next` value of the previous page.");
+            throw new ProblemException(
+                    ExplorerProblem.INVALID_CURSOR, "after must be the `next` value of the previous page.");
         }
         chain.requirePresent();
         String prefix = chain.cursor().genesis().addressPrefix();
@@ -100,10 +103,15 @@ public class HoldReader {
         HoldViews views = new HoldViews(queries);
         long nowMillis = clock.nowMillis();
         return new AccountHoldsInfo(
-                side == HoldSide.PAYEE ? List.of() : index.reservedBy(key).stream().map(sum -> views.leg(LegView.of(sum))).toList(),
+                side == HoldSide.PAYEE
+                        ? List.of()
+                        : index.reservedBy(key).stream()
+                                .map(sum -> views.leg(LegView.of(sum)))
+                                .toList(),
                 found.stream()
                         .limit(limit)
-                        .map(terms -> new OpenHoldInfo(views.terms(HoldView.of(terms, prefix)), openState(terms, nowMillis)))
+                        .map(terms ->
+                                new OpenHoldInfo(views.terms(HoldView.of(terms, prefix)), openState(terms, nowMillis)))
                         .toList(),
                 found.size() > limit ? HexFormat.of().formatHex(side.position(found.get(limit - 1))) : null);
     }

@@ -1,11 +1,11 @@
 package dev.rensa.explorer.api.query;
 
-import dev.rensa.protocol.crypto.Hash;
 import dev.rensa.explorer.api.problem.ExplorerProblem;
 import dev.rensa.protocol.address.Address;
 import dev.rensa.protocol.address.InvalidAddressException;
 import dev.rensa.protocol.api.TextFormats;
 import dev.rensa.protocol.crypto.BlockHash;
+import dev.rensa.protocol.crypto.Hash;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.crypto.TransactionId;
 import dev.rensa.service.http.ProblemException;

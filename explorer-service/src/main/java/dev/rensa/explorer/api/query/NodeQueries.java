@@ -101,8 +101,12 @@ public class NodeQueries {
 
     /** An account's pending transactions: the outgoing ones by nonce, then the incoming ones. */
     public List<TransactionInfo> pendingTransactionsOf(String address) {
-        return pendingTransactionsOf(address, transaction -> address.equals(transaction.recipient())
-                || Stream.ofNullable(transaction.operations()).flatMap(List::stream).anyMatch(operation -> operation.paysCoinsToPayer(address)));
+        return pendingTransactionsOf(
+                address,
+                transaction -> address.equals(transaction.recipient())
+                        || Stream.ofNullable(transaction.operations())
+                                .flatMap(List::stream)
+                                .anyMatch(operation -> operation.paysCoinsToPayer(address)));
     }
 
     /** An account's pending transactions, including other senders' asset operations that name the account. */

@@ -73,7 +73,7 @@ public class Search {
             NodeQueries nodes,
             LedgerSearch ledger,
             PeerReader peers,
- HoldReader holds) {
+            HoldReader holds) {
         this.holds = holds;
         this.peers = peers;
         this.ledger = ledger;

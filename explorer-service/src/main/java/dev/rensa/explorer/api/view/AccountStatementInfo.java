@@ -37,7 +37,7 @@ public record AccountStatementInfo(
             long change,
             long fee,
             long balance,
- HoldInfo.@Nullable HoldTermsInfo hold) {}
+            HoldInfo.@Nullable HoldTermsInfo hold) {}
 
     /** An account's coins, or one of its assets, after a block. */
     @JsonInclude(JsonInclude.Include.NON_NULL)

@@ -1,15 +1,15 @@
 package dev.rensa.explorer.api.view;
 
-import dev.rensa.protocol.money.Amount;
-import dev.rensa.protocol.asset.AssetDefinition;
-import dev.rensa.protocol.asset.AssetId;
+import dev.rensa.explorer.api.view.HoldInfo.HoldTermsInfo;
+import dev.rensa.explorer.api.view.HoldInfo.LegInfo;
 import dev.rensa.explorer.index.ChainQueries;
 import dev.rensa.protocol.api.hold.HoldView;
 import dev.rensa.protocol.api.hold.LegView;
-import org.jspecify.annotations.Nullable;
+import dev.rensa.protocol.asset.AssetDefinition;
+import dev.rensa.protocol.asset.AssetId;
+import dev.rensa.protocol.money.Amount;
 import java.util.Optional;
-import dev.rensa.explorer.api.view.HoldInfo.HoldTermsInfo;
-import dev.rensa.explorer.api.view.HoldInfo.LegInfo;
+import org.jspecify.annotations.Nullable;
 
 /** Adds symbols and quantities to the terms of holds. For one response. */
 public final class HoldViews {
@@ -24,7 +24,13 @@ public final class HoldViews {
     public HoldTermsInfo terms(HoldView view) {
         LegView price = view.price();
         return new HoldTermsInfo(
-                view.id(), view.payer(), view.payee(), leg(view.held()), price == null ? null : leg(price), view.deadlineMillis(), view.memo());
+                view.id(),
+                view.payer(),
+                view.payee(),
+                leg(view.held()),
+                price == null ? null : leg(price),
+                view.deadlineMillis(),
+                view.memo());
     }
 
     public LegInfo leg(LegView view) {

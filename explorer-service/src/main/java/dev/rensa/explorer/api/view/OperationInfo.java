@@ -1,11 +1,11 @@
 package dev.rensa.explorer.api.view;
 
-import dev.rensa.protocol.api.hold.HoldView;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.rensa.explorer.index.ChainQueries;
 import dev.rensa.protocol.api.asset.DefinitionView;
 import dev.rensa.protocol.api.asset.OperationView;
 import dev.rensa.protocol.api.asset.TotalsView;
+import dev.rensa.protocol.api.hold.HoldView;
 import dev.rensa.protocol.asset.AssetDefinition;
 import dev.rensa.protocol.asset.AssetId;
 import java.util.HashMap;
@@ -39,8 +39,10 @@ public record OperationInfo(
         Map<String, Optional<AssetDefinition>> definitions = new HashMap<>();
         HoldViews holds = new HoldViews(queries);
         return operations.stream()
-                .map(it ->
-                        of(it, definitions.computeIfAbsent(it.asset(), id -> queries.definition(AssetId.fromHex(id))), holds))
+                .map(it -> of(
+                        it,
+                        definitions.computeIfAbsent(it.asset(), id -> queries.definition(AssetId.fromHex(id))),
+                        holds))
                 .toList();
     }
 
@@ -66,13 +68,15 @@ public record OperationInfo(
                 view.memo(),
                 view.shop(),
                 view.sale(),
- hold == null ? null : holds.terms(hold),
- view.taken());
+                hold == null ? null : holds.terms(hold),
+                view.taken());
     }
 
     /** Whether it names an account beside its sender. */
     public boolean names(String address) {
-        return address.equals(holder) || address.equals(recipient) || address.equals(shop)
+        return address.equals(holder)
+                || address.equals(recipient)
+                || address.equals(shop)
                 || (hold != null && (address.equals(hold.payer()) || address.equals(hold.payee())));
     }
 
@@ -84,6 +88,7 @@ public record OperationInfo(
         HoldInfo.LegInfo price = hold.price();
         return taken != null && price != null
                 ? price.asset() == null
-                : hold.held().asset() == null && (taken == null || taken < hold.held().amount());
+                : hold.held().asset() == null
+                        && (taken == null || taken < hold.held().amount());
     }
 }

@@ -51,9 +51,10 @@ public record TransactionTrace(
         return operations == null
                 ? replacement.recipient().equals(sender)
                 : operations.stream()
-                        .noneMatch(it -> it.taken() != null || (it.amount() != null
-                                && it.recipient() != null
-                                && !it.recipient().equals(sender)));
+                        .noneMatch(it -> it.taken() != null
+                                || (it.amount() != null
+                                        && it.recipient() != null
+                                        && !it.recipient().equals(sender)));
     }
 
     /** Whether its replacement places a hold, which pays nobody yet. */

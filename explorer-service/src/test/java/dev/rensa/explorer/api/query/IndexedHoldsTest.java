@@ -1,55 +1,55 @@
 package dev.rensa.explorer.api.query;
 
+import static dev.rensa.explorer.fixture.Cafe.POINT;
 import static dev.rensa.explorer.fixture.TestNetwork.ALICE;
 import static dev.rensa.explorer.fixture.TestNetwork.BOB;
 import static dev.rensa.explorer.fixture.TestNetwork.CAROL;
 import static dev.rensa.explorer.fixture.TestNetwork.GENESIS;
 import static dev.rensa.explorer.fixture.TestNetwork.address;
 import static dev.rensa.explorer.fixture.TestNetwork.transfer;
-import static dev.rensa.explorer.fixture.Cafe.POINT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
-import dev.rensa.explorer.api.view.AccountStatementInfo;
-import dev.rensa.protocol.money.Amount;
-import dev.rensa.explorer.api.view.AssetInfo;
-import dev.rensa.protocol.transaction.AssetOperation;
-import java.math.BigInteger;
-import java.io.ByteArrayOutputStream;
-import dev.rensa.explorer.fixture.Cafe;
-import dev.rensa.explorer.index.ChainIndexer;
-import dev.rensa.explorer.index.ChainQueries;
-import java.time.Duration;
-import dev.rensa.explorer.index.EntryFilter;
-import dev.rensa.explorer.fixture.FakeNode;
-import java.util.HashMap;
-import dev.rensa.explorer.api.view.HoldInfo;
-import dev.rensa.protocol.transaction.HoldTerms;
-import java.io.IOException;
-import dev.rensa.protocol.transaction.Leg;
-import java.util.List;
-import java.util.stream.LongStream;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
-import dev.rensa.protocol.crypto.PrivateKey;
-import dev.rensa.protocol.crypto.PublicKey;
-import java.nio.charset.StandardCharsets;
-import dev.rensa.explorer.fixture.TestChain;
-import dev.rensa.explorer.index.TestDatabase;
-import dev.rensa.explorer.fixture.TestWatch;
-import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.explorer.api.view.AccountHistoryInfo.EntryInfo;
+import dev.rensa.explorer.api.view.AccountStatementInfo;
 import dev.rensa.explorer.api.view.AccountStatementInfo.StatementRowInfo;
+import dev.rensa.explorer.api.view.AssetInfo;
+import dev.rensa.explorer.api.view.HoldInfo;
 import dev.rensa.explorer.api.view.HoldInfo.HoldStepInfo;
 import dev.rensa.explorer.api.view.HoldInfo.LegInfo;
+import dev.rensa.explorer.fixture.Cafe;
+import dev.rensa.explorer.fixture.FakeNode;
+import dev.rensa.explorer.fixture.TestChain;
+import dev.rensa.explorer.fixture.TestWatch;
+import dev.rensa.explorer.index.ChainIndexer;
+import dev.rensa.explorer.index.ChainQueries;
+import dev.rensa.explorer.index.EntryFilter;
+import dev.rensa.explorer.index.TestDatabase;
+import dev.rensa.protocol.crypto.PrivateKey;
+import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.protocol.money.Amount;
+import dev.rensa.protocol.transaction.AssetOperation;
 import dev.rensa.protocol.transaction.HoldOperation.Place;
 import dev.rensa.protocol.transaction.HoldOperation.Release;
 import dev.rensa.protocol.transaction.HoldOperation.Take;
+import dev.rensa.protocol.transaction.HoldTerms;
+import dev.rensa.protocol.transaction.Leg;
+import dev.rensa.protocol.transaction.Transaction;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.math.BigInteger;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.stream.LongStream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -59,7 +59,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** What the index answers about holds. Alice and Carol begin with coins, and with 1,000 points each in block 2. */
 class IndexedHoldsTest {
 
-    private static final long START = POINT.endMillis(Cafe.JANUARY) - Duration.ofDays(5).toMillis();
+    private static final long START =
+            POINT.endMillis(Cafe.JANUARY) - Duration.ofDays(5).toMillis();
     private static final long FEBRUARY = POINT.endMillis(Cafe.JANUARY) + 1;
     private static final long FAR = 4_000_000_000_000L;
     private static final long FEE = 7;
@@ -67,7 +68,8 @@ class IndexedHoldsTest {
     @TempDir
     private Path folder;
 
-    private TestChain chain = TestChain.start().with(transfer(ALICE, 0, CAROL.publicKey(), 1_000, ""), transfer(ALICE, 1, BOB.publicKey(), 1_000, ""));
+    private TestChain chain = TestChain.start()
+            .with(transfer(ALICE, 0, CAROL.publicKey(), 1_000, ""), transfer(ALICE, 1, BOB.publicKey(), 1_000, ""));
     private final Map<PublicKey, Long> nonces = new HashMap<>(Map.of(ALICE.publicKey(), 2L));
     private TestDatabase database;
     private ChainReader reader;
@@ -83,11 +85,13 @@ class IndexedHoldsTest {
     @BeforeEach
     void issue() {
         database = database();
-        chain = chain.withAt(START, signed(
-                BOB,
-                new AssetOperation.Define(POINT, ""),
-                new AssetOperation.Issue(POINT.id(), ALICE.publicKey(), Cafe.JANUARY, 1_000, ""),
-                new AssetOperation.Issue(POINT.id(), CAROL.publicKey(), Cafe.JANUARY, 1_000, "")));
+        chain = chain.withAt(
+                START,
+                signed(
+                        BOB,
+                        new AssetOperation.Define(POINT, ""),
+                        new AssetOperation.Issue(POINT.id(), ALICE.publicKey(), Cafe.JANUARY, 1_000, ""),
+                        new AssetOperation.Issue(POINT.id(), CAROL.publicKey(), Cafe.JANUARY, 1_000, "")));
     }
 
     @ParameterizedTest
@@ -98,7 +102,9 @@ class IndexedHoldsTest {
 
         assertThat(hold(terms).state()).isEqualTo("open");
         assertThat(hold(terms).taken()).isNull();
-        assertThat(holds.of(address(ALICE), null, null, 9).reserved()).extracting(LegInfo::symbol, LegInfo::amount).containsExactly(tuple(unit, 300L));
+        assertThat(holds.of(address(ALICE), null, null, 9).reserved())
+                .extracting(LegInfo::symbol, LegInfo::amount)
+                .containsExactly(tuple(unit, 300L));
         assertThat(openIds(CAROL, "incoming")).containsExactly(terms.id().toHex());
         assertThat(openIds(CAROL, "outgoing")).isEmpty();
         assertThat(heights(CAROL, "all", "room 12", ALICE)).containsExactly(3L);
@@ -108,8 +114,11 @@ class IndexedHoldsTest {
         append(signed(CAROL, new Take(terms, 240)));
 
         HoldInfo taken = hold(terms);
-        assertThat(taken).extracting("state", "taken.amount", "returned.amount", "whole").containsExactly("taken", 240L, 60L, true);
-        assertThat(taken.steps()).extracting(HoldStepInfo::kind, HoldStepInfo::sender, HoldStepInfo::height)
+        assertThat(taken)
+                .extracting("state", "taken.amount", "returned.amount", "whole")
+                .containsExactly("taken", 240L, 60L, true);
+        assertThat(taken.steps())
+                .extracting(HoldStepInfo::kind, HoldStepInfo::sender, HoldStepInfo::height)
                 .containsExactly(tuple("hold", address(ALICE), 3L), tuple("take", address(CAROL), 4L));
         assertThat(openIds(ALICE, "outgoing")).isEmpty();
         assertThat(rows(ALICE, unit)).containsExactly("hold -300", "release 60");
@@ -127,14 +136,18 @@ class IndexedHoldsTest {
         append(signed(ALICE, new Place(terms)));
         append(signed(CAROL, new Take(terms, 300)));
 
-        assertThat(hold(terms)).extracting("state", "terms.held.symbol", "terms.price.symbol", "returned").containsExactly("exchanged", unit, other, null);
+        assertThat(hold(terms))
+                .extracting("state", "terms.held.symbol", "terms.price.symbol", "returned")
+                .containsExactly("exchanged", unit, other, null);
         assertThat(rows(ALICE, unit)).containsExactly("hold -300");
         assertThat(rows(ALICE, other)).containsExactly("price 50");
         assertThat(rows(CAROL, unit)).containsExactly("take 300");
         assertThat(rows(CAROL, other)).containsExactly("price -50");
-        assertThat(statement(ALICE, other).rows().getLast()).extracting("counterparty", "hold.held.amount", "hold.price.amount")
+        assertThat(statement(ALICE, other).rows().getLast())
+                .extracting("counterparty", "hold.held.amount", "hold.price.amount")
                 .containsExactly(address(CAROL), 300L, 50L);
-        assertThat(assets.holders("POINT", 9).largest()).extracting(AssetInfo.HolderInfo::amount)
+        assertThat(assets.holders("POINT", 9).largest())
+                .extracting(AssetInfo.HolderInfo::amount)
                 .containsExactlyElementsOf(unit.equals("POINT") ? List.of(1_300L, 700L) : List.of(1_050L, 950L));
         assertThat(assets.history("POINT", null, 9).transactions()).hasSize(3);
     }
@@ -149,7 +162,9 @@ class IndexedHoldsTest {
         assertThat(openIds(ALICE, "outgoing")).hasSize(1);
         append(signed(CAROL, new Release(terms)));
         assertThat(hold(terms).state()).isEqualTo("released");
-        assertThat(hold(terms).steps()).extracting(HoldStepInfo::kind).containsExactly("hold", "release", "hold", "release");
+        assertThat(hold(terms).steps())
+                .extracting(HoldStepInfo::kind)
+                .containsExactly("hold", "release", "hold", "release");
 
         goBackTo(3);
         assertThat(hold(terms).steps()).extracting(HoldStepInfo::kind).containsExactly("hold");
@@ -160,7 +175,8 @@ class IndexedHoldsTest {
         assertThatThrownBy(() -> hold(terms)).hasMessageContaining("No hold");
         assertThat(heights(CAROL, "all", null, null)).containsExactly(2L, 1L);
         assertThat(rows(ALICE, unit)).isEmpty();
-        assertThat(balance(ALICE, unit, chain.height())).isEqualTo(statement(ALICE, unit).rows().getLast().balance());
+        assertThat(balance(ALICE, unit, chain.height()))
+                .isEqualTo(statement(ALICE, unit).rows().getLast().balance());
     }
 
     @Test
@@ -175,12 +191,21 @@ class IndexedHoldsTest {
         append(signed(BOB, new Release(terms)));
 
         assertThat(rows(ALICE, "POINT")).containsExactly("hold -300", "expiry -700", "release 300", "expiry -300");
-        assertThat(statements.statement(address(ALICE), EntryChoice.period("POINT", null, "2026-01", "+09:00"), null, 9).closing()).isZero();
+        assertThat(statements
+                        .statement(address(ALICE), EntryChoice.period("POINT", null, "2026-01", "+09:00"), null, 9)
+                        .closing())
+                .isZero();
         assertThat(assets.holders("POINT", 9).count()).isZero();
-        assertThat(accounts.history(address(ALICE), EntryChoice.period("all", null, null, null), null).entries().getFirst().assets()).isEmpty();
+        assertThat(accounts.history(address(ALICE), EntryChoice.period("all", null, null, null), null)
+                        .entries()
+                        .getFirst()
+                        .assets())
+                .isEmpty();
 
         goBackTo(3);
-        assertThat(assets.holders("POINT", 9).largest()).extracting(AssetInfo.HolderInfo::amount).containsExactly(1_000L, 700L);
+        assertThat(assets.holders("POINT", 9).largest())
+                .extracting(AssetInfo.HolderInfo::amount)
+                .containsExactly(1_000L, 700L);
         assertThat(assets.holders("POINT", 9).inHolds()).isEqualTo(300);
     }
 
@@ -193,7 +218,9 @@ class IndexedHoldsTest {
         index(chain.withAt(START + 9).withAt(START + Duration.ofDays(3).toMillis()));
 
         assertThat(hold(terms)).extracting("state", "steps", "whole").containsExactly("open", List.of(), false);
-        assertThat(holds.byId(SearchTerm.of(terms.id().toHex().substring(0, 9)), 9)).extracting("path").containsExactly("/hold/" + terms.id());
+        assertThat(holds.byId(SearchTerm.of(terms.id().toHex().substring(0, 9)), 9))
+                .extracting("path")
+                .containsExactly("/hold/" + terms.id());
 
         append(signed(CAROL, new Take(terms, 300)));
         assertThat(hold(terms)).extracting("state", "whole").containsExactly("taken", false);
@@ -210,14 +237,20 @@ class IndexedHoldsTest {
 
         assertThat(heights(CAROL, null, null, null)).containsExactly(4L, 1L);
         assertThat(reader.transactionsOf(address(ALICE), end.id())).hasSize(3);
-        assertThat(reader.account(address(ALICE))).extracting("receivedCount", "received").containsExactly(1L, BigInteger.valueOf(80));
+        assertThat(reader.account(address(ALICE)))
+                .extracting("receivedCount", "received")
+                .containsExactly(1L, BigInteger.valueOf(80));
         assertThat(table(ALICE)).startsWith("release,60,0", "release,20,0", "self,0,7", "hold,-300,0", "hold,-20,0");
         assertThat(table(CAROL)).containsExactly("self,0,7", "take,240,0", "in,1000,0");
     }
 
     @Test
     void shouldPageThroughIncomingHoldsFromTheLargest() {
-        append(signed(ALICE, LongStream.of(1, 300, 2).mapToObj(mon -> new Place(terms(leg("RNS", mon), Leg.NONE, FAR))).toArray(AssetOperation[]::new)));
+        append(signed(
+                ALICE,
+                LongStream.of(1, 300, 2)
+                        .mapToObj(mon -> new Place(terms(leg("RNS", mon), Leg.NONE, FAR)))
+                        .toArray(AssetOperation[]::new)));
 
         HoldInfo.AccountHoldsInfo first = holds.of(address(CAROL), "incoming", null, 2);
         HoldInfo.AccountHoldsInfo last = holds.of(address(CAROL), "incoming", first.next(), 2);
@@ -231,7 +264,18 @@ class IndexedHoldsTest {
     void shouldForgetHoldsWhenAVersionWithoutThemHasBegunTheIndexAgain() {
         HoldTerms terms = terms(leg("RNS", 300), Leg.NONE, FAR);
         append(signed(ALICE, new Place(terms)));
-        List.of("transfer", "account WHERE allocated = 0", "block WHERE height > 0", "asset_cursor", "asset_party", "asset_transaction", "operation_memo", "holding", "lot_history", "lot", "asset")
+        List.of(
+                        "transfer",
+                        "account WHERE allocated = 0",
+                        "block WHERE height > 0",
+                        "asset_cursor",
+                        "asset_party",
+                        "asset_transaction",
+                        "operation_memo",
+                        "holding",
+                        "lot_history",
+                        "lot",
+                        "asset")
                 .forEach(table -> database.execute("DELETE FROM " + table));
         database.execute("UPDATE index_cursor SET height = 0, hash = network");
 
@@ -249,7 +293,8 @@ class IndexedHoldsTest {
     }
 
     private Transaction signed(PrivateKey sender, AssetOperation... operations) {
-        return Cafe.signed(GENESIS, sender, nonces.merge(sender.publicKey(), 1L, Long::sum) - 1, Amount.ofMon(FEE), operations);
+        return Cafe.signed(
+                GENESIS, sender, nonces.merge(sender.publicKey(), 1L, Long::sum) - 1, Amount.ofMon(FEE), operations);
     }
 
     private HoldInfo hold(HoldTerms terms) {
@@ -257,7 +302,9 @@ class IndexedHoldsTest {
     }
 
     private List<String> openIds(PrivateKey account, String direction) {
-        return holds.of(address(account), direction, null, 9).holds().stream().map(it -> it.terms().id()).toList();
+        return holds.of(address(account), direction, null, 9).holds().stream()
+                .map(it -> it.terms().id())
+                .toList();
     }
 
     private long balance(PrivateKey account, String unit, long height) {
@@ -271,7 +318,11 @@ class IndexedHoldsTest {
     /** The rows of holds and expiries, in a statement that adds up. */
     private List<String> rows(PrivateKey account, String unit) {
         AccountStatementInfo statement = statement(account, unit);
-        assertThat(statement.opening() + statement.rows().stream().mapToLong(StatementRowInfo::change).sum()).isEqualTo(statement.closing());
+        assertThat(statement.opening()
+                        + statement.rows().stream()
+                                .mapToLong(StatementRowInfo::change)
+                                .sum())
+                .isEqualTo(statement.closing());
         return statement.rows().stream()
                 .filter(row -> row.hold() != null || row.kind().equals("expiry"))
                 .map(row -> row.kind() + " " + row.change())
@@ -282,17 +333,25 @@ class IndexedHoldsTest {
     private List<String> table(PrivateKey account) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         try {
-            new HistoryCsv(database.accountHistory()).write(reader.cursor(), account.publicKey(), EntryFilter.COINS, out);
+            new HistoryCsv(database.accountHistory())
+                    .write(reader.cursor(), account.publicKey(), EntryFilter.COINS, out);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        return out.toString(StandardCharsets.UTF_8).lines().skip(1).map(line -> line.split(",", -1))
-                .map(cells -> String.join(",", cells[4], cells[6], cells[7])).toList();
+        return out.toString(StandardCharsets.UTF_8)
+                .lines()
+                .skip(1)
+                .map(line -> line.split(",", -1))
+                .map(cells -> String.join(",", cells[4], cells[6], cells[7]))
+                .toList();
     }
 
-    private List<Long> heights(PrivateKey account, @Nullable String asset, @Nullable String memo, @Nullable PrivateKey other) {
+    private List<Long> heights(
+            PrivateKey account, @Nullable String asset, @Nullable String memo, @Nullable PrivateKey other) {
         EntryChoice choice = new EntryChoice(asset, memo, other == null ? null : address(other), null, null, null);
-        return accounts.history(address(account), choice, null).entries().stream().map(EntryInfo::height).toList();
+        return accounts.history(address(account), choice, null).entries().stream()
+                .map(EntryInfo::height)
+                .toList();
     }
 
     private void append(Transaction... transactions) {

@@ -69,7 +69,8 @@ final class ProvenContent {
     /** Whether a version of the rules has all its operations. */
     static boolean fitsRules(JsonObject content, long rules) {
         return content.list("operations", it -> it.text("kind")).stream()
-                .noneMatch(kind -> (rules < 3 && KINDS_OF_RULES_3.contains(kind)) || (rules < 4 && ProvenHold.KINDS.contains(kind)));
+                .noneMatch(kind -> (rules < 3 && KINDS_OF_RULES_3.contains(kind))
+                        || (rules < 4 && ProvenHold.KINDS.contains(kind)));
     }
 
     private JsonObject transaction(long version, byte[] bytes) {
@@ -117,9 +118,10 @@ final class ProvenContent {
             ProofBytes.require(number >= 1 && number <= KINDS.size(), "an operation is unknown to this library");
             ProofBytes.require(operations.size() < MAX_OPERATIONS, "the transaction has too many operations");
             String kind = KINDS.get((int) number - 1);
-            operations.add(ProvenHold.KINDS.contains(kind)
-                    ? new ProvenHold(network, this::mention).read(kind, in)
-                    : operation(kind, in).with("memo", in.text16(MAX_MEMO_BYTES)));
+            operations.add(
+                    ProvenHold.KINDS.contains(kind)
+                            ? new ProvenHold(network, this::mention).read(kind, in)
+                            : operation(kind, in).with("memo", in.text16(MAX_MEMO_BYTES)));
         }
         return operations;
     }

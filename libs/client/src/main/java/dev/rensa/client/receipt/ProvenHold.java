@@ -56,7 +56,9 @@ final class ProvenHold {
             if (kind.equals("hold") || kind.equals("take")) {
                 JsonObject terms = operation.object("hold");
                 String leg = kind.equals("hold") ? "held" : "price";
-                mon += terms.has(leg) && !terms.object(leg).has("asset") ? terms.object(leg).number("amount") : 0;
+                mon += terms.has(leg) && !terms.object(leg).has("asset")
+                        ? terms.object(leg).number("amount")
+                        : 0;
                 ProofBytes.require(mon >= 0, "the transaction spends too many coins");
             }
         }
@@ -105,7 +107,17 @@ final class ProvenHold {
 
     private static JsonObject withAmount(JsonObject leg, long amount) {
         return leg.has("asset")
-                ? leg.with("amount", amount).with("quantity", Quantity.ofUnits(amount, leg.integer("decimals"), leg.text("symbol")).value().toPlainString())
-                : leg.with("amount", amount).with("coins", BigDecimal.valueOf(amount, COIN_DECIMALS).stripTrailingZeros().toPlainString());
+                ? leg.with("amount", amount)
+                        .with(
+                                "quantity",
+                                Quantity.ofUnits(amount, leg.integer("decimals"), leg.text("symbol"))
+                                        .value()
+                                        .toPlainString())
+                : leg.with("amount", amount)
+                        .with(
+                                "coins",
+                                BigDecimal.valueOf(amount, COIN_DECIMALS)
+                                        .stripTrailingZeros()
+                                        .toPlainString());
     }
 }

@@ -109,8 +109,7 @@ public final class ReceiptVerifier {
         ProofBytes.require(
                 block.rules() >= 4 || !content.has("joint"), "the rules of its block have no joint accounts");
         ProofBytes.require(
-                ProvenContent.fitsRules(content, block.rules()),
-                "the rules of its block lack one of its operations");
+                ProvenContent.fitsRules(content, block.rules()), "the rules of its block lack one of its operations");
         ProofBytes.require(
                 root(transaction, receipt.texts("path")).equals(block.transactionsRoot()),
                 "the block does not contain the transaction");

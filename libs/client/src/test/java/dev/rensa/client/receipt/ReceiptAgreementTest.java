@@ -5,10 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.assertj.core.api.Assertions.tuple;
 
-import dev.rensa.protocol.transaction.HoldOperation;
-import java.util.stream.Stream;
-import dev.rensa.client.json.JsonObject;
 import dev.rensa.client.amount.Quantity;
+import dev.rensa.client.json.JsonObject;
 import dev.rensa.protocol.api.JointView;
 import dev.rensa.protocol.api.asset.OperationView;
 import dev.rensa.protocol.block.Block;
@@ -31,6 +29,7 @@ import dev.rensa.protocol.quorum.VoteStatement;
 import dev.rensa.protocol.receipt.InvalidReceiptException;
 import dev.rensa.protocol.receipt.Receipt;
 import dev.rensa.protocol.transaction.AssetTransaction;
+import dev.rensa.protocol.transaction.HoldOperation;
 import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.protocol.transaction.TransferBody;
 import java.io.IOException;
@@ -44,6 +43,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvFileSource;
@@ -169,21 +169,28 @@ class ReceiptAgreementTest {
     void shouldProveBothLegsOfAnExchangeAndNoPaymentForAHold() throws InvalidReceiptException {
         ReceiptVerifier verifier = ReceiptVerifier.of(hold("genesis"));
         ProvenPayment placed = verifier.verify(hold("hold"));
-        JsonObject part = verifier.verify(hold("partial-take")).operations().get(0).json();
-        JsonObject exchange = verifier.verify(hold("points-exchange")).operations().get(0).json();
-        AssetTransaction signed = (AssetTransaction) Receipt.parse(hold("points-exchange")).transaction();
+        JsonObject part =
+                verifier.verify(hold("partial-take")).operations().get(0).json();
+        JsonObject exchange =
+                verifier.verify(hold("points-exchange")).operations().get(0).json();
+        AssetTransaction signed =
+                (AssetTransaction) Receipt.parse(hold("points-exchange")).transaction();
 
         assertThat(placed.recipient()).isEmpty();
         assertThat(placed.coins().mon()).isZero();
         assertThat(placed.operations().get(0).kind()).isEqualTo("hold");
-        assertThat(placed.operations().get(0).json().names()).doesNotContain("recipient", "amount", "quantity", "taken");
+        assertThat(placed.operations().get(0).json().names())
+                .doesNotContain("recipient", "amount", "quantity", "taken");
         assertThat(part.object("taken").text("coins")).isEqualTo("240");
         assertThat(part.object("hold").object("held").text("coins")).isEqualTo("300");
         assertThat(Stream.of(exchange.object("taken"), exchange.object("hold").object("price")))
                 .map(leg -> Quantity.of(leg.text("quantity"), leg.text("symbol")))
                 .containsExactly(Quantity.of("300", "POINT"), Quantity.of("120.5", "MILE"));
         assertThat(exchange.object("hold").text("id"))
-                .isEqualTo(((HoldOperation) signed.operations().get(0)).terms().id().toHex());
+                .isEqualTo(((HoldOperation) signed.operations().get(0))
+                        .terms()
+                        .id()
+                        .toHex());
         assertThat(verifier.verify(hold("several")).statements()).isEmpty();
     }
 

@@ -139,12 +139,15 @@ class OtherVerifierTest {
     void shouldNameBothLegsOfAnExchangeAndCallAHoldUnpaid() throws IOException {
         assertThat(onHold("hold")).contains("hold 30000000000 mon reserved for ", ", not paid, ");
         assertThat(onHold("partial-take")).contains("take 24000000000 mon from ", "returned 6000000000 mon");
-        assertThat(onHold("points-exchange")).contains("take 300 POINT (last day 2026-03-31) from ", "price 120.5 MILE from ");
+        assertThat(onHold("points-exchange"))
+                .contains("take 300 POINT (last day 2026-03-31) from ", "price 120.5 MILE from ");
         assertThat(onHold("release")).contains("release 200000000 mon back to ").doesNotContain("price");
     }
 
     private String onHold(String name) throws IOException {
-        return PythonVerifier.in(directory, vector("holds/genesis")).verify(vector("holds/" + name)).output();
+        return PythonVerifier.in(directory, vector("holds/genesis"))
+                .verify(vector("holds/" + name))
+                .output();
     }
 
     private static String sample(String name) throws IOException {
