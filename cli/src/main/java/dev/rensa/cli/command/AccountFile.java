@@ -1,10 +1,17 @@
 package dev.rensa.cli.command;
 
+import org.jspecify.annotations.Nullable;
+import java.util.Objects;
+import java.nio.channels.FileChannel;
+import java.nio.channels.Channels;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.BasicFileAttributes;
 import dev.rensa.cli.local.LinkEntry;
 import dev.rensa.cli.session.ThisMachine;
 import dev.rensa.cli.terminal.CommandFailure;
 import dev.rensa.cli.terminal.ExitStatus;
 import dev.rensa.cli.terminal.Terminal;
+import dev.rensa.protocol.text.DocumentText;
 import dev.rensa.cli.terminal.UserFiles;
 import dev.rensa.client.joint.JointAccount;
 import dev.rensa.client.joint.Proposal;
@@ -61,13 +68,33 @@ final class AccountFile {
 
     /** Adds a proposal's signatures to its file, whole or not at all. It keeps those that the file has got meanwhile. */
     static Proposal update(Path copy, Proposal proposal, Terminal terminal) throws IOException {
-        Proposal all = proposal.combine(read(proposal.account(), copy, terminal));
-        try (AtomicFile next = new AtomicFile(copy.toRealPath(), ".rensa-" + UUID.randomUUID())) {
+        Path real = copy.toRealPath();
+        while (true) {
+            Object locked = identityOf(real);
+            try (FileChannel channel = FileChannel.open(real, StandardOpenOption.READ, StandardOpenOption.WRITE);
+                    var _ = channel.lock()) {
+                // The command that had the lock before may have replaced the file, and the new one is not locked.
+                if (Objects.equals(locked, identityOf(real))) {
+                    // Closing another stream of this file would give up the lock.
+                    byte[] present = Channels.newInputStream(channel).readNBytes(MAX_PROPOSAL_BYTES);
+                    Proposal all = proposal.combine(Proposal.parse(proposal.account(), DocumentText.decode(present)));
+                    replace(real, all);
+                    return all;
+                }
+            }
+        }
+    }
+
+    private static @Nullable Object identityOf(Path file) throws IOException {
+        return Files.readAttributes(file, BasicFileAttributes.class).fileKey();
+    }
+
+    private static void replace(Path file, Proposal proposal) throws IOException {
+        try (AtomicFile next = new AtomicFile(file, ".rensa-" + UUID.randomUUID())) {
             next.keepPermissions();
-            Files.writeString(next.draft(), all.toJson() + "\n");
+            Files.writeString(next.draft(), proposal.toJson() + "\n");
             next.commit();
         }
-        return all;
     }
 
     /** Writes a new file. An existing one may have signatures, or be the account that a signer has checked. */

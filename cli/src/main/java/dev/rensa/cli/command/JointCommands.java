@@ -1,5 +1,6 @@
 package dev.rensa.cli.command;
 
+import java.util.HexFormat;
 import dev.rensa.cli.session.NodeSession;
 import dev.rensa.cli.terminal.CommandFailure;
 import dev.rensa.cli.terminal.Display;
@@ -144,11 +145,15 @@ public final class JointCommands {
             AccountFile.show(account.read(terminal), terminal);
             return;
         }
-        Proposal proposal = account.read(List.of(file), terminal);
-        if (digest != null) {
-            if (Files.isRegularFile(digest) && Files.size(digest) > DIGEST_BYTES) {
+        if (digest != null && Files.isRegularFile(digest)) {
+            if (Files.size(digest) > DIGEST_BYTES) {
                 throw CommandFailure.usage(digest + " exists, and is no digest. Name another file.");
             }
+            // If the proposal is unreadable, a device must not sign the digest of an earlier one.
+            Files.delete(digest);
+        }
+        Proposal proposal = account.read(List.of(file), terminal);
+        if (digest != null) {
             UserFiles.write(digest, proposal.digest());
         }
         AccountFile.show(proposal, terminal);
@@ -158,7 +163,7 @@ public final class JointCommands {
             name = "sign",
             description = {
                 "Add your signature to the file of a proposal.",
-                "It needs no network. With --words it shows the proposal and asks first, unless you add --yes."
+                "It needs no network. With --words it shows the proposal and asks first, unless you add --digest."
             },
             footer = {
                 "joint sign rent.json --account treasury.json --words signer-words.txt",
@@ -174,20 +179,28 @@ public final class JointCommands {
                             description = "a signature of the digest: DER or raw; as bytes, hex, base64 or JSON")
                     @Nullable
                     Path signature,
+            @Option(names = "--digest", paramLabel = "HEX", description = "sign only the proposal whose digest `joint show` has printed, without asking")
+                    @Nullable String digest,
             @Mixin Terminal terminal)
             throws IOException {
         if ((words == null) == (signature == null)) {
             throw CommandFailure.usage("Give either --words or --signature.");
         }
         Proposal proposal = account.read(List.of(file), terminal);
+        if (digest != null && !digest.equalsIgnoreCase(HexFormat.of().formatHex(proposal.digest()))) {
+            throw CommandFailure.refused("other-proposal", file + " has another digest. Nothing was signed. Show it again.");
+        }
+        if (digest == null && words != null && words.toString().equals("-")) {
+            throw CommandFailure.usage("With the words on standard input, Rensa cannot ask. Check the proposal with `joint show`, and add its --digest.");
+        }
         proposal.describe().forEach(terminal.wantsJson() ? terminal::note : terminal::announce);
         byte[] made = words != null
-                ? signWithWords(proposal, words, terminal)
+                ? signWithWords(proposal, words, digest != null, terminal)
                 : UserFiles.read(Objects.requireNonNull(signature), MAX_OUTSIDE_BYTES, terminal);
         report(file, AccountFile.update(file, proposal.withSignature(made), terminal), terminal);
     }
 
-    private static byte[] signWithWords(Proposal proposal, Path words, Terminal terminal) {
+    private static byte[] signWithWords(Proposal proposal, Path words, boolean isConfirmed, Terminal terminal) {
         try (PrivateKey key = RecoveryWords.SIGNER.read(words, terminal)) {
             String own = Ecdsa.keyOf(key).toHex();
             Signer signer = proposal.account().policy().signers().stream()
@@ -197,7 +210,9 @@ public final class JointCommands {
                             "not-a-signer",
                             "These recovery words give the key " + own + ", which is no signer of this account."
                                     + " Check the file and RENSA_WORDS_PASSPHRASE."));
-            terminal.confirm("Sign all of this as " + signer.name() + "?", "Nothing was signed.");
+            if (!isConfirmed) {
+                terminal.confirm("Sign all of this as " + signer.name() + "?", "Nothing was signed.");
+            }
             return Ecdsa.sign(key, proposal.digest()).toBytes();
         }
     }
@@ -241,9 +256,12 @@ public final class JointCommands {
                             paramLabel = "SECONDS",
                             description = "how long to wait (default: 60)")
                     int seconds,
+            @Option(names = "--restored", paramLabel = "HEIGHT:HASH:SLOT",
+                    description = "what a restore of the ledger has printed; it excludes the lost blocks. Repeat it for each restore")
+                    @Nullable List<String> restores,
             @Mixin NodeSession session) {
         Proposal proposal = account.read(files, session.terminal());
-        new JointSubmission(proposal, session).run(Duration.ofSeconds(seconds));
+        new JointSubmission(proposal, Objects.requireNonNullElse(restores, List.of()), session).run(Duration.ofSeconds(seconds));
     }
 
     @Command(

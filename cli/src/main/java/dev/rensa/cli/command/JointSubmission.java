@@ -1,5 +1,8 @@
 package dev.rensa.cli.command;
 
+import dev.rensa.cli.terminal.Display;
+import java.util.List;
+import dev.rensa.client.receipt.ReceiptVerifier;
 import dev.rensa.cli.session.NodeSession;
 import dev.rensa.cli.terminal.CommandFailure;
 import dev.rensa.cli.terminal.ExitStatus;
@@ -10,7 +13,7 @@ import dev.rensa.client.receipt.ProvenPayment;
 import java.time.Duration;
 
 /** Submits a proposal, and turns its outcome into sentences and an exit status. */
-record JointSubmission(Proposal proposal, NodeSession session) {
+record JointSubmission(Proposal proposal, List<String> restores, NodeSession session) {
 
     private static final String REPEAT = " Submit it again, which is safe. Do not propose it anew.";
 
@@ -20,8 +23,8 @@ record JointSubmission(Proposal proposal, NodeSession session) {
         String sentence = switch (submission.outcome()) {
             case FINAL -> "Final: the proposal with " + nonce + " is carried out.";
             case REPEATED -> "Repeated: this proposal was carried out before, and is final. Nothing was paid again.";
-            case CANCELLED -> throw never("cancelled", "This proposal was cancelled.", submission);
-            case NONCE_TAKEN -> throw never("nonce-used", "Another transaction has used " + nonce + ".", submission);
+            case CANCELLED -> throw cancelled(submission.proof().orElseThrow().transactionId());
+            case NONCE_TAKEN -> throw taken(nonce, submission.proof().orElseThrow());
             case QUEUED ->
                 throw open(
                         "queued",
@@ -43,9 +46,10 @@ record JointSubmission(Proposal proposal, NodeSession session) {
     }
 
     private Submission submit(Duration patience) {
+        ReceiptVerifier verifier = verifier();
         NodeSession.Reached node = session.reach().getFirst();
         try (var _ = session.terminal().progress("Waiting for the proposal")) {
-            return node.withJointLedger(ledger -> ledger.submit(proposal, patience));
+            return node.withJointLedger(ledger -> ledger.submit(proposal, patience, verifier));
         } catch (IllegalArgumentException unreadable) {
             throw unanswered(node);
         } catch (CommandFailure failure) {
@@ -62,11 +66,30 @@ record JointSubmission(Proposal proposal, NodeSession session) {
         return open("no-answer", node.name() + " gives no usable answer, and may have got the proposal." + REPEAT);
     }
 
-    private static CommandFailure never(String code, String cause, Submission submission) {
-        String other = submission.proof().orElseThrow().transactionId();
-        return CommandFailure.refused(
-                        code, cause + " It was not carried out, and never will be. See the transaction " + other + ".")
+    private ReceiptVerifier verifier() {
+        try {
+            ReceiptVerifier verifier = proposal.account().verifier();
+            for (String restore : restores) {
+                verifier = verifier.restored(restore);
+            }
+            return verifier;
+        } catch (IllegalArgumentException e) {
+            throw CommandFailure.usage(Display.sentence(String.valueOf(e.getMessage())));
+        }
+    }
+
+    private static CommandFailure cancelled(String other) {
+        return CommandFailure.refused("cancelled", "This proposal was cancelled. It was not carried out, and never will be. See the transaction " + other + ".")
                 .with("transactionId", other);
+    }
+
+    /** The other transaction may pay the same bill, or be the very payment that this proposal was to cancel. */
+    private static CommandFailure taken(String nonce, ProvenPayment other) {
+        String paid = other.recipient().map(recipient -> ", a payment to " + recipient + ",").orElse("");
+        return CommandFailure.refused("nonce-used",
+                        "The transaction " + other.transactionId() + paid + " has used " + nonce + " and WAS carried out."
+                        + " This proposal comes too late, also if it is a cancellation. Check that transaction before you propose anything anew.")
+                .with("transactionId", other.transactionId());
     }
 
     private static CommandFailure open(String code, String message) {

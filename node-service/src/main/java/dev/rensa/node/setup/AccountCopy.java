@@ -44,8 +44,9 @@ import java.util.Optional;
  *
  * @param genesis of that network
  * @param timeMillis of the last block that counts
+ * @param rules of that block
  */
-record AccountCopy(Genesis genesis, List<Allocation> allocations, List<HashedEntry> assetEntries, long timeMillis) {
+record AccountCopy(Genesis genesis, List<Allocation> allocations, List<HashedEntry> assetEntries, long timeMillis, int rules) {
 
     private static final int PAGE_BLOCKS = 1_000;
     private static final Duration ANSWER_TIME = Duration.ofMinutes(2);
@@ -75,7 +76,7 @@ record AccountCopy(Genesis genesis, List<Allocation> allocations, List<HashedEnt
                 next = balances.apply(page, next);
             }
             balances.releaseHolds();
-            return new AccountCopy(genesis, balances.allocations(), balances.assetEntries(), balances.timeMillis);
+            return new AccountCopy(genesis, balances.allocations(), balances.assetEntries(), balances.timeMillis, balances.rules);
         } catch (IOException | InvalidGenesisException | MalformedException e) {
             throw new SetupException(node + " does not respond like a node: " + e.getMessage() + ".");
         }
@@ -108,10 +109,12 @@ record AccountCopy(Genesis genesis, List<Allocation> allocations, List<HashedEnt
         private final Genesis genesis;
         private final StateOverlay state = new StateOverlay(StateKey::absent);
         private long timeMillis;
+        private int rules;
 
         Balances(Genesis genesis) {
             this.genesis = genesis;
             this.timeMillis = genesis.timestampMillis();
+this.rules = genesis.block0().header().version();
             genesis.entries().forEach(state::put);
         }
 
@@ -128,6 +131,7 @@ record AccountCopy(Genesis genesis, List<Allocation> allocations, List<HashedEnt
                     throw new SetupException("The node sent an invalid block " + block.height() + ": " + why + ".");
                 });
                 timeMillis = block.header().timestampMillis();
+rules = block.header().version();
                 height++;
             }
             if (height == first) {

@@ -317,11 +317,14 @@ final class GenesisCommand implements Callable<Integer> {
     /** Ledger time must not go back, or expired lots would be valid again. */
     private long startAfter(AccountCopy copy) {
         long now = clock.millis();
+        if (!copy.assetEntries().isEmpty() && rules < RulesVersion.ASSETS) {
+            throw new SetupException("That network has assets, which --rules " + rules + " would lose: leave it out.");
+        }
+        if (copy.rules() >= RulesVersion.JOINT && rules < RulesVersion.JOINT) {
+            throw new SetupException("That network may have joint accounts, which could not spend under --rules " + rules + ": leave it out.");
+        }
         if (copy.assetEntries().isEmpty()) {
             return now;
-        }
-        if (rules < RulesVersion.ASSETS) {
-            throw new SetupException("That network has assets, which --rules " + rules + " would lose: leave it out.");
         }
         if (copy.timeMillis() - now > LONGEST_LEAD.toMillis()) {
             throw new SetupException("That network's time is " + Instant.ofEpochMilli(copy.timeMillis())

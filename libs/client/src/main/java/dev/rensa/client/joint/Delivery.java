@@ -36,6 +36,7 @@ final class Delivery {
 
     private final Function<HttpCall, JsonObject> node;
     private final Proposal proposal;
+    private final ReceiptVerifier verifier;
     private final String address;
     private final Duration patience;
     private final long startNanos = System.nanoTime();
@@ -45,7 +46,8 @@ final class Delivery {
 
     private boolean mayBePaid;
 
-    Delivery(Function<HttpCall, JsonObject> node, Proposal proposal, Duration patience) {
+    Delivery(Function<HttpCall, JsonObject> node, Proposal proposal, Duration patience, ReceiptVerifier verifier) {
+this.verifier = verifier;
         this.node = node;
         this.proposal = proposal;
         this.address = proposal.account().address();
@@ -143,8 +145,7 @@ final class Delivery {
 
     private Optional<Submission> judge(JsonObject receipt) {
         try {
-            return Optional.of(ReceiptVerifier.of(proposal.account().genesis().toJson())
-                            .verify(receipt.toJson()))
+            return Optional.of(verifier.verify(receipt.toJson()))
                     .filter(proof -> hasTheNonce(proof.json()))
                     .map(proof -> new Submission(outcome(proof, receipt.text("transaction")), Optional.of(proof)));
         } catch (UnprovenReceiptException e) {

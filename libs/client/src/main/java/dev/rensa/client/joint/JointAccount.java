@@ -1,5 +1,6 @@
 package dev.rensa.client.joint;
 
+import dev.rensa.client.receipt.ReceiptVerifier;
 import dev.rensa.client.error.JointException;
 import dev.rensa.client.json.JsonObject;
 import dev.rensa.client.receipt.ProvenNetwork;
@@ -107,6 +108,11 @@ public final class JointAccount {
     /** An ordinary address, to which anybody can pay. */
     public String address() {
         return network.address(policy.account());
+    }
+
+    /** Verifies receipts of the account's network. */
+    public ReceiptVerifier verifier() {
+        return ReceiptVerifier.of(genesis().toJson());
     }
 
     /** The hash of the network's block 0. */

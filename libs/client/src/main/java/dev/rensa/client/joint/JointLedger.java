@@ -1,5 +1,6 @@
 package dev.rensa.client.joint;
 
+import dev.rensa.client.receipt.ReceiptVerifier;
 import com.google.errorprone.annotations.CheckReturnValue;
 import dev.rensa.client.error.JointException;
 import dev.rensa.client.http.HttpCall;
@@ -70,8 +71,16 @@ public final class JointLedger implements AutoCloseable {
      * @throws dev.rensa.client.error.RefusalException if the node refuses it now. Its signatures stay valid
      */
     public Submission submit(Proposal proposal, Duration patience) {
+        return submit(proposal, patience, proposal.account().verifier());
+    }
+
+    /**
+     * Submits with your own verifier of the node's receipts. After a restore of the ledger, pass {@code
+     * account.verifier().restored(…)}. A node could otherwise prove an outcome with a block that the ledger has lost.
+     */
+    public Submission submit(Proposal proposal, Duration patience, ReceiptVerifier verifier) {
         JointAccount.requireRules(rules(statusIn(proposal.account())));
-        return new Delivery(node, proposal, patience).run();
+        return new Delivery(node, proposal, patience, verifier).run();
     }
 
     private JsonObject status() {

@@ -133,7 +133,9 @@ public final class ProposalOrder {
         // A node replaces a waiting transaction only for a tenth more.
         long offered = other.content().number("fee");
         long replacing = Math.max(minimumFee().mon(), offered + offered / 10 + 1);
-        boolean mayWait = state.number("pendingTransactions") > 0 && replacing <= state.number("balance");
+        // The other proposal may never have been signed, so its fee alone must not make a cancellation expensive.
+        boolean mayWait = state.number("pendingTransactions") > 0
+                && replacing <= Math.min(state.number("balance"), 2 * minimumFee().mon() + Coins.of(1).mon());
         return order.ofOperations(
                 state,
                 new OperationWriter(node, account, false),

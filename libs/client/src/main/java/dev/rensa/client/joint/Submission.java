@@ -18,7 +18,7 @@ public record Submission(Outcome outcome, Optional<ProvenPayment> proof) {
         REPEATED,
         /** A cancellation has used the nonce, so the proposal is never carried out. */
         CANCELLED,
-        /** Another transaction has used the nonce, so the proposal is never carried out. */
+        /** Another transaction was carried out with the nonce. Check whether it pays the same bill. */
         NONCE_TAKEN,
         /** The node keeps the proposal until the account's earlier nonces are used, or until it has the money. */
         QUEUED,
