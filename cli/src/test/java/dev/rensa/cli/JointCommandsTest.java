@@ -92,6 +92,24 @@ class JointCommandsTest {
         assertThat(run("submit ~/pay" + ACCOUNT, "").err()).contains("refuses", "The signatures stay valid");
     }
 
+    @Test
+    void shouldSignOnlyTheProposalThatWasShown() throws IOException {
+        run("show ~/pay --json --save-digest ~/digest" + ACCOUNT, "");
+        String digest = " --digest " + JsonObject.parse(said).text("digest");
+        String words = Files.readString(folder.resolve("a"));
+        run(propose.replace("pay 2 --out ~/pay", "pay 3 --out ~/swapped"), "");
+
+        assertThat(run("sign ~/pay --yes --words -" + ACCOUNT, words).status()).isEqualTo(2);
+        assertThat(run("sign ~/swapped --words -" + digest + ACCOUNT, words).err())
+                .contains("another digest");
+        assertThat(run("sign ~/pay --words -" + digest + ACCOUNT, words).status())
+                .isZero();
+
+        assertThat(run("show ~/genesis --save-digest ~/digest" + ACCOUNT, "").status())
+                .isOne();
+        assertThat(folder.resolve("digest")).doesNotExist();
+    }
+
     private CliRun run(String line, String input) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         CliRun run = CliRun.of(

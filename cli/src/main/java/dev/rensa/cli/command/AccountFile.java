@@ -1,31 +1,31 @@
 package dev.rensa.cli.command;
 
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
-import java.nio.channels.FileChannel;
-import java.nio.channels.Channels;
-import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.BasicFileAttributes;
 import dev.rensa.cli.local.LinkEntry;
 import dev.rensa.cli.session.ThisMachine;
 import dev.rensa.cli.terminal.CommandFailure;
 import dev.rensa.cli.terminal.ExitStatus;
 import dev.rensa.cli.terminal.Terminal;
-import dev.rensa.protocol.text.DocumentText;
 import dev.rensa.cli.terminal.UserFiles;
 import dev.rensa.client.joint.JointAccount;
 import dev.rensa.client.joint.Proposal;
 import dev.rensa.client.joint.Signer;
 import dev.rensa.client.json.JsonObject;
 import dev.rensa.host.AtomicFile;
+import dev.rensa.protocol.text.DocumentText;
 import java.io.IOException;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Objects;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** The signer's own file of a joint account, and the files of proposals that are read against it. */
@@ -67,19 +67,24 @@ final class AccountFile {
     }
 
     /** Adds a proposal's signatures to its file, whole or not at all. It keeps those that the file has got meanwhile. */
-    static Proposal update(Path copy, Proposal proposal, Terminal terminal) throws IOException {
+    static Proposal update(Path copy, Proposal proposal) throws IOException {
         Path real = copy.toRealPath();
-        while (true) {
-            Object locked = identityOf(real);
-            try (FileChannel channel = FileChannel.open(real, StandardOpenOption.READ, StandardOpenOption.WRITE);
-                    var _ = channel.lock()) {
-                // The command that had the lock before may have replaced the file, and the new one is not locked.
-                if (Objects.equals(locked, identityOf(real))) {
-                    // Closing another stream of this file would give up the lock.
-                    byte[] present = Channels.newInputStream(channel).readNBytes(MAX_PROPOSAL_BYTES);
-                    Proposal all = proposal.combine(Proposal.parse(proposal.account(), DocumentText.decode(present)));
-                    replace(real, all);
-                    return all;
+        try (AtomicFile next = new AtomicFile(real, ".rensa-" + UUID.randomUUID())) {
+            // Closing any other stream of the file would give up the lock, so this copy comes first.
+            next.keepPermissions();
+            while (true) {
+                Object opened = identityOf(real);
+                try (FileChannel channel = FileChannel.open(real, StandardOpenOption.READ, StandardOpenOption.WRITE);
+                        var _ = channel.lock()) {
+                    // The command that had the lock before may have replaced the file.
+                    if (Objects.equals(opened, identityOf(real))) {
+                        byte[] present = Channels.newInputStream(channel).readNBytes(MAX_PROPOSAL_BYTES);
+                        Proposal all =
+                                proposal.combine(Proposal.parse(proposal.account(), DocumentText.decode(present)));
+                        Files.writeString(next.draft(), all.toJson() + "\n");
+                        next.commit();
+                        return all;
+                    }
                 }
             }
         }
@@ -87,14 +92,6 @@ final class AccountFile {
 
     private static @Nullable Object identityOf(Path file) throws IOException {
         return Files.readAttributes(file, BasicFileAttributes.class).fileKey();
-    }
-
-    private static void replace(Path file, Proposal proposal) throws IOException {
-        try (AtomicFile next = new AtomicFile(file, ".rensa-" + UUID.randomUUID())) {
-            next.keepPermissions();
-            Files.writeString(next.draft(), proposal.toJson() + "\n");
-            next.commit();
-        }
     }
 
     /** Writes a new file. An existing one may have signatures, or be the account that a signer has checked. */

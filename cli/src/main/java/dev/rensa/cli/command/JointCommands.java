@@ -1,6 +1,5 @@
 package dev.rensa.cli.command;
 
-import java.util.HexFormat;
 import dev.rensa.cli.session.NodeSession;
 import dev.rensa.cli.terminal.CommandFailure;
 import dev.rensa.cli.terminal.Display;
@@ -17,6 +16,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collectors;
@@ -179,8 +179,13 @@ public final class JointCommands {
                             description = "a signature of the digest: DER or raw; as bytes, hex, base64 or JSON")
                     @Nullable
                     Path signature,
-            @Option(names = "--digest", paramLabel = "HEX", description = "sign only the proposal whose digest `joint show` has printed, without asking")
-                    @Nullable String digest,
+            @Option(
+                            names = "--digest",
+                            paramLabel = "HEX",
+                            description =
+                                    "sign only the proposal whose digest `joint show` has printed, without asking")
+                    @Nullable
+                    String digest,
             @Mixin Terminal terminal)
             throws IOException {
         if ((words == null) == (signature == null)) {
@@ -188,16 +193,18 @@ public final class JointCommands {
         }
         Proposal proposal = account.read(List.of(file), terminal);
         if (digest != null && !digest.equalsIgnoreCase(HexFormat.of().formatHex(proposal.digest()))) {
-            throw CommandFailure.refused("other-proposal", file + " has another digest. Nothing was signed. Show it again.");
+            throw CommandFailure.refused(
+                    "other-proposal", file + " has another digest. Nothing was signed. Show it again.");
         }
         if (digest == null && words != null && words.toString().equals("-")) {
-            throw CommandFailure.usage("With the words on standard input, Rensa cannot ask. Check the proposal with `joint show`, and add its --digest.");
+            throw CommandFailure.usage(
+                    "With the words on standard input, Rensa cannot ask. Check the proposal with `joint show`, and add its --digest.");
         }
         proposal.describe().forEach(terminal.wantsJson() ? terminal::note : terminal::announce);
         byte[] made = words != null
                 ? signWithWords(proposal, words, digest != null, terminal)
                 : UserFiles.read(Objects.requireNonNull(signature), MAX_OUTSIDE_BYTES, terminal);
-        report(file, AccountFile.update(file, proposal.withSignature(made), terminal), terminal);
+        report(file, AccountFile.update(file, proposal.withSignature(made)), terminal);
     }
 
     private static byte[] signWithWords(Proposal proposal, Path words, boolean isConfirmed, Terminal terminal) {
@@ -227,7 +234,7 @@ public final class JointCommands {
             @Mixin Terminal terminal)
             throws IOException {
         Path first = files.getFirst();
-        report(first, AccountFile.update(first, account.read(files, terminal), terminal), terminal);
+        report(first, AccountFile.update(first, account.read(files, terminal)), terminal);
     }
 
     private static void report(Path file, Proposal proposal, Terminal terminal) {
@@ -256,12 +263,17 @@ public final class JointCommands {
                             paramLabel = "SECONDS",
                             description = "how long to wait (default: 60)")
                     int seconds,
-            @Option(names = "--restored", paramLabel = "HEIGHT:HASH:SLOT",
-                    description = "what a restore of the ledger has printed; it excludes the lost blocks. Repeat it for each restore")
-                    @Nullable List<String> restores,
+            @Option(
+                            names = "--restored",
+                            paramLabel = "HEIGHT:HASH:SLOT",
+                            description =
+                                    "what a restore of the ledger has printed; it excludes the lost blocks. Repeat it for each restore")
+                    @Nullable
+                    List<String> restores,
             @Mixin NodeSession session) {
         Proposal proposal = account.read(files, session.terminal());
-        new JointSubmission(proposal, Objects.requireNonNullElse(restores, List.of()), session).run(Duration.ofSeconds(seconds));
+        new JointSubmission(proposal, Objects.requireNonNullElse(restores, List.of()), session)
+                .run(Duration.ofSeconds(seconds));
     }
 
     @Command(

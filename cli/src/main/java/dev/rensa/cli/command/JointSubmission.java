@@ -1,16 +1,16 @@
 package dev.rensa.cli.command;
 
-import dev.rensa.cli.terminal.Display;
-import java.util.List;
-import dev.rensa.client.receipt.ReceiptVerifier;
 import dev.rensa.cli.session.NodeSession;
 import dev.rensa.cli.terminal.CommandFailure;
+import dev.rensa.cli.terminal.Display;
 import dev.rensa.cli.terminal.ExitStatus;
 import dev.rensa.cli.terminal.Terminal;
 import dev.rensa.client.joint.Proposal;
 import dev.rensa.client.joint.Submission;
 import dev.rensa.client.receipt.ProvenPayment;
+import dev.rensa.client.receipt.ReceiptVerifier;
 import java.time.Duration;
+import java.util.List;
 
 /** Submits a proposal, and turns its outcome into sentences and an exit status. */
 record JointSubmission(Proposal proposal, List<String> restores, NodeSession session) {
@@ -79,16 +79,23 @@ record JointSubmission(Proposal proposal, List<String> restores, NodeSession ses
     }
 
     private static CommandFailure cancelled(String other) {
-        return CommandFailure.refused("cancelled", "This proposal was cancelled. It was not carried out, and never will be. See the transaction " + other + ".")
+        return CommandFailure.refused(
+                        "cancelled",
+                        "This proposal was cancelled. It was not carried out, and never will be. See the transaction "
+                                + other + ".")
                 .with("transactionId", other);
     }
 
     /** The other transaction may pay the same bill, or be the very payment that this proposal was to cancel. */
     private static CommandFailure taken(String nonce, ProvenPayment other) {
-        String paid = other.recipient().map(recipient -> ", a payment to " + recipient + ",").orElse("");
-        return CommandFailure.refused("nonce-used",
-                        "The transaction " + other.transactionId() + paid + " has used " + nonce + " and WAS carried out."
-                        + " This proposal comes too late, also if it is a cancellation. Check that transaction before you propose anything anew.")
+        String paid = other.recipient()
+                .map(recipient -> ", a payment to " + recipient + ",")
+                .orElse("");
+        return CommandFailure.refused(
+                        "nonce-used",
+                        "The transaction " + other.transactionId() + paid + " has used " + nonce
+                                + " and WAS carried out."
+                                + " This proposal comes too late, also if it is a cancellation. Check that transaction before you propose anything anew.")
                 .with("transactionId", other.transactionId());
     }
 

@@ -46,7 +46,8 @@ import java.util.Optional;
  * @param timeMillis of the last block that counts
  * @param rules of that block
  */
-record AccountCopy(Genesis genesis, List<Allocation> allocations, List<HashedEntry> assetEntries, long timeMillis, int rules) {
+record AccountCopy(
+        Genesis genesis, List<Allocation> allocations, List<HashedEntry> assetEntries, long timeMillis, int rules) {
 
     private static final int PAGE_BLOCKS = 1_000;
     private static final Duration ANSWER_TIME = Duration.ofMinutes(2);
@@ -76,7 +77,8 @@ record AccountCopy(Genesis genesis, List<Allocation> allocations, List<HashedEnt
                 next = balances.apply(page, next);
             }
             balances.releaseHolds();
-            return new AccountCopy(genesis, balances.allocations(), balances.assetEntries(), balances.timeMillis, balances.rules);
+            return new AccountCopy(
+                    genesis, balances.allocations(), balances.assetEntries(), balances.timeMillis, balances.rules);
         } catch (IOException | InvalidGenesisException | MalformedException e) {
             throw new SetupException(node + " does not respond like a node: " + e.getMessage() + ".");
         }
@@ -114,7 +116,7 @@ record AccountCopy(Genesis genesis, List<Allocation> allocations, List<HashedEnt
         Balances(Genesis genesis) {
             this.genesis = genesis;
             this.timeMillis = genesis.timestampMillis();
-this.rules = genesis.block0().header().version();
+            this.rules = genesis.block0().header().version();
             genesis.entries().forEach(state::put);
         }
 
@@ -131,7 +133,7 @@ this.rules = genesis.block0().header().version();
                     throw new SetupException("The node sent an invalid block " + block.height() + ": " + why + ".");
                 });
                 timeMillis = block.header().timestampMillis();
-rules = block.header().version();
+                rules = block.header().version();
                 height++;
             }
             if (height == first) {

@@ -321,7 +321,8 @@ final class GenesisCommand implements Callable<Integer> {
             throw new SetupException("That network has assets, which --rules " + rules + " would lose: leave it out.");
         }
         if (copy.rules() >= RulesVersion.JOINT && rules < RulesVersion.JOINT) {
-            throw new SetupException("That network may have joint accounts, which could not spend under --rules " + rules + ": leave it out.");
+            throw new SetupException("That network may have joint accounts, which could not spend under --rules "
+                    + rules + ": leave it out.");
         }
         if (copy.assetEntries().isEmpty()) {
             return now;

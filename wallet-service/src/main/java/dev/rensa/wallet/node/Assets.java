@@ -1,6 +1,5 @@
 package dev.rensa.wallet.node;
 
-import dev.rensa.protocol.transaction.HoldOperation;
 import dev.rensa.protocol.address.Address;
 import dev.rensa.protocol.address.InvalidAddressException;
 import dev.rensa.protocol.api.StatusView;
@@ -14,6 +13,7 @@ import dev.rensa.protocol.codec.MalformedException;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.state.LotKey;
 import dev.rensa.protocol.transaction.AssetOperation;
+import dev.rensa.protocol.transaction.HoldOperation;
 import dev.rensa.protocol.verdict.RejectionReason;
 import dev.rensa.service.http.ProblemException;
 import dev.rensa.service.node.NodeRefusalException;
@@ -169,8 +169,8 @@ public final class Assets {
         Network network = nodes.requireNetwork();
         PlanningState state = nodes.ask(node -> {
             PlanningState read = new PlanningStateReader(node, network)
-                .readForHolder(sender, requested, withRecipients, definitions)
-                .orElseGet(() -> new PlanningStateReader(node, network).read(sender, requested, withRecipients));
+                    .readForHolder(sender, requested, withRecipients, definitions)
+                    .orElseGet(() -> new PlanningStateReader(node, network).read(sender, requested, withRecipients));
             if (requested.stream().anyMatch(HoldOperation.Place.class::isInstance)) {
                 requirePlausibleTime(node, read.timeMillis());
             }
@@ -182,7 +182,8 @@ public final class Assets {
 
     /** The duration of a hold counts from the ledger time. A stranger's node could otherwise lock money for a month. */
     private void requirePlausibleTime(Node node, long ledgerMillis) {
-        long known = Math.max(System.currentTimeMillis(), nodes.trackedBlocks().latestMillis().orElse(0L));
+        long known = Math.max(
+                System.currentTimeMillis(), nodes.trackedBlocks().latestMillis().orElse(0L));
         if (!nodes.trusts(node) && ledgerMillis > known + MAX_LEAD_MILLIS) {
             throw new NodeUnavailableException("the clock of the node at " + node.url() + " is ahead of the wallet's");
         }

@@ -1,14 +1,14 @@
 package dev.rensa.wallet.payment;
 
-import dev.rensa.wallet.policy.ApprovalOperations;
-import dev.rensa.protocol.transaction.HoldOperation;
 import dev.rensa.protocol.crypto.BlockHash;
+import dev.rensa.protocol.transaction.HoldOperation;
 import dev.rensa.service.http.ProblemException;
 import dev.rensa.wallet.access.Actor;
 import dev.rensa.wallet.access.AuditLog;
 import dev.rensa.wallet.asset.AssetChoice;
 import dev.rensa.wallet.node.Nodes;
 import dev.rensa.wallet.policy.Approval;
+import dev.rensa.wallet.policy.ApprovalOperations;
 import dev.rensa.wallet.policy.ApprovalStore;
 import dev.rensa.wallet.problem.WalletProblem;
 import dev.rensa.wallet.transfer.Acceptance;
@@ -94,8 +94,8 @@ public final class Approvals {
             throw new ProblemException(
                     WalletProblem.APPROVAL_OF_ASSETS,
                     needed == Expected.HOLDS
-                    ? "this request is for a hold or its price: check `hold` in its `operations`, then approve it with ?kind=holds"
-                    : "this request is for assets, not for coins: check its `operations`, then approve it with ?kind=assets");
+                            ? "this request is for a hold or its price: check `hold` in its `operations`, then approve it with ?kind=holds"
+                            : "this request is for assets, not for coins: check its `operations`, then approve it with ?kind=assets");
         }
         requirePayable(requested, unpaid);
         audit.apply(

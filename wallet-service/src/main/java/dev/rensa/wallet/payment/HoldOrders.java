@@ -1,8 +1,5 @@
 package dev.rensa.wallet.payment;
 
-import dev.rensa.wallet.node.Node;
-import dev.rensa.service.node.NodeUnavailableException;
-import dev.rensa.wallet.received.ReceivedPayment;
 import dev.rensa.protocol.address.Address;
 import dev.rensa.protocol.api.AccountView;
 import dev.rensa.protocol.asset.AssetDefinition;
@@ -17,15 +14,18 @@ import dev.rensa.protocol.transaction.HoldTerms;
 import dev.rensa.protocol.transaction.OperationKind;
 import dev.rensa.protocol.verdict.RejectionReason;
 import dev.rensa.service.http.ProblemException;
+import dev.rensa.service.node.NodeUnavailableException;
 import dev.rensa.wallet.asset.OperationList;
 import dev.rensa.wallet.key.Account;
 import dev.rensa.wallet.node.Assets;
 import dev.rensa.wallet.node.Holds;
 import dev.rensa.wallet.node.Network;
+import dev.rensa.wallet.node.Node;
 import dev.rensa.wallet.node.Nodes;
 import dev.rensa.wallet.policy.Approval;
 import dev.rensa.wallet.policy.ApprovalOperations;
 import dev.rensa.wallet.policy.ApprovalStore;
+import dev.rensa.wallet.received.ReceivedPayment;
 import dev.rensa.wallet.transfer.Counterparties;
 import dev.rensa.wallet.transfer.Order;
 import dev.rensa.wallet.transfer.TransferStore;

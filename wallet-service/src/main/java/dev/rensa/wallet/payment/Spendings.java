@@ -35,7 +35,8 @@ final class Spendings {
     static Spending ofRaise(Order order, Amount fee) {
         return switch (order) {
             case Order.Coins coins -> of(coins.withFee(fee));
-            case Order.Assets assets -> new Spending(List.of(), assets.withFee(fee).cost().mon(), List.of());
+            case Order.Assets assets ->
+                new Spending(List.of(), assets.withFee(fee).cost().mon(), List.of());
         };
     }
 }

@@ -79,11 +79,18 @@ class AssetPolicyApiTest {
     private void approvesAHoldOnlyForWhoKnowsHolds() {
         json(ADMIN, "{'approvalAbove':1}").put(cafe + "/policy").then().statusCode(200);
         String payee = new Address("rns", PublicKey.fromHex("44".repeat(32))).toString();
-        String id = json(till, "{'recipient':'" + payee + "','amount':5,'seconds':2592000}").post(cafe + "/holds").path("id");
+        String id = json(till, "{'recipient':'" + payee + "','amount':5,'seconds':2592000}")
+                .post(cafe + "/holds")
+                .path("id");
 
         as(ADMIN).get("/approvals?asset=all").then().body("approvals.id", hasItem(id));
         refused(as(ADMIN).post("/approvals/" + id + "/approve?kind=assets").then(), 409, "approval-of-assets");
-        mine(as(ADMIN).post("/approvals/" + id + "/approve?kind=holds").then().statusCode(200).extract().path("transferId"));
+        mine(as(ADMIN)
+                .post("/approvals/" + id + "/approve?kind=holds")
+                .then()
+                .statusCode(200)
+                .extract()
+                .path("transferId"));
 
         assertThat(get(cafe).getLong("held")).isEqualTo(5);
     }

@@ -1,30 +1,32 @@
 package dev.rensa.wallet.api;
 
-import dev.rensa.wallet.fixture.Rounds;
-import java.util.stream.Stream;
+import static dev.rensa.wallet.fixture.WalletSteps.address;
+import static io.restassured.RestAssured.given;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.hamcrest.Matchers.equalTo;
+
 import dev.rensa.protocol.address.Address;
 import dev.rensa.protocol.money.Amount;
 import dev.rensa.wallet.fixture.AssetSteps;
-import org.junit.jupiter.api.BeforeEach;
 import dev.rensa.wallet.fixture.FakeChain;
 import dev.rensa.wallet.fixture.FakeNetwork;
-import java.time.Instant;
-import java.util.List;
-import java.time.LocalDate;
-import java.util.Map;
-import org.junit.jupiter.api.Test;
-import java.util.UUID;
+import dev.rensa.wallet.fixture.Rounds;
 import dev.rensa.wallet.fixture.WalletSteps;
-import static org.assertj.core.api.Assertions.assertThat;
-import io.quarkus.test.junit.QuarkusTest;
 import io.quarkus.test.common.QuarkusTestResource;
+import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.http.ContentType;
 import io.restassured.path.json.JsonPath;
 import io.restassured.response.ValidatableResponse;
-import static io.restassured.RestAssured.given;
-import static org.hamcrest.Matchers.equalTo;
-import static dev.rensa.wallet.fixture.WalletSteps.address;
+import java.time.Instant;
+import java.time.LocalDate;
 import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
 /** A café with 5 coins and 500 points, and a hotel with 5 coins. {@code HoldStoryTest} covers faults. */
 @QuarkusTest
 @QuarkusTestResource(FakeNetwork.class)
@@ -44,10 +46,17 @@ class HoldsApiTest {
         hotel = WalletSteps.wallet("hotel");
         chain.fund(Address.parse(address(cafe), "rns").key(), Amount.ofCoins(6).mon());
         chain.fund(Address.parse(address(hotel), "rns").key(), Amount.ofCoins(5).mon());
-        Rounds.await().until(() -> Stream.of(cafe, hotel).allMatch(id -> get("/wallets/" + id).getLong("balance") > 0));
+        Rounds.await()
+                .until(() -> Stream.of(cafe, hotel)
+                        .allMatch(id -> get("/wallets/" + id).getLong("balance") > 0));
         today = LocalDate.ofInstant(Instant.ofEpochMilli(chain.timeMillis()), ZoneOffset.UTC);
-        AssetSteps.carryOut(cafe, chain, "{'kind':'define','definition':{'symbol':'%s'}}".formatted(points),
-                issue(100, today.plusDays(2).toString()), issue(150, today.plusDays(60).toString()), issue(250, "never"));
+        AssetSteps.carryOut(
+                cafe,
+                chain,
+                "{'kind':'define','definition':{'symbol':'%s'}}".formatted(points),
+                issue(100, today.plusDays(2).toString()),
+                issue(150, today.plusDays(60).toString()),
+                issue(250, "never"));
     }
 
     @Test
@@ -56,8 +65,10 @@ class HoldsApiTest {
 
         assertThat(get("/wallets/" + cafe).getLong("held")).isEqualTo(300_000_000);
         assertThat(get("/wallets/" + cafe + "/holds").getList("holds.id")).containsExactly(id);
-        assertThat(get("/wallets/" + cafe + "/holds?direction=incoming").getList("holds")).isEmpty();
-        assertThat(get("/wallets/" + hotel + "/holds/" + id).getString("held.coins")).isEqualTo("3");
+        assertThat(get("/wallets/" + cafe + "/holds?direction=incoming").getList("holds"))
+                .isEmpty();
+        assertThat(get("/wallets/" + hotel + "/holds/" + id).getString("held.coins"))
+                .isEqualTo("3");
         assertThat(get("/wallets/" + hotel + "/received?asset=all").<String, Object>getMap("received[0].operations[0]"))
                 .containsAllEntriesOf(Map.of("kind", "hold", "change", 0, "memo", "booking 4711"))
                 .doesNotContainKeys("amount", "quantity", "recipient");
@@ -69,7 +80,9 @@ class HoldsApiTest {
         JsonPath take = finish(post(hotel, "/" + id + "/take", "k", "'coins':'2.4'"));
 
         assertThat(take.getString("operations[0].taken.coins")).isEqualTo("2.4");
-        post(hotel, "/" + id + "/take", "k", "'coins':'2.4'").header("Idempotency-Replayed", "true").body("id", equalTo(take.getString("id")));
+        post(hotel, "/" + id + "/take", "k", "'coins':'2.4'")
+                .header("Idempotency-Replayed", "true")
+                .body("id", equalTo(take.getString("id")));
         refused(post(hotel, "/" + id + "/take", "k", "'coins':'2.5'"), 422, "idempotency-key-reused");
         refused(post(hotel, "/" + id + "/take", "other", ""), 422, "unknown-hold");
         refused(given().get("/wallets/" + hotel + "/holds/" + id).then(), 404, "unknown-hold");
@@ -82,8 +95,10 @@ class HoldsApiTest {
         String id = place("'asset':'%s','quantity':'90','seconds':604800,'price':{'coins':'2'}".formatted(points));
 
         JsonPath offer = get("/wallets/" + hotel + "/holds?direction=incoming&asset=" + points);
-        assertThat(offer.getString("holds[0].held.lastDay")).isEqualTo(today.plusDays(60).toString());
-        assertThat(get("/wallets/" + cafe + "/assets").<String, Object>getMap("assets[0]")).containsAllEntriesOf(Map.of("amount", 410, "held", 90));
+        assertThat(offer.getString("holds[0].held.lastDay"))
+                .isEqualTo(today.plusDays(60).toString());
+        assertThat(get("/wallets/" + cafe + "/assets").<String, Object>getMap("assets[0]"))
+                .containsAllEntriesOf(Map.of("amount", 410, "held", 90));
         refused(post(hotel, "/" + id + "/take", "k", "'quantity':'89'"), 422, "partial-exchange");
 
         finish(post(hotel, "/" + id + "/take", "k", ""));
@@ -108,15 +123,22 @@ class HoldsApiTest {
                 Map.entry("'amount':" + Long.MAX_VALUE + ",'fee':1,'seconds':60", "insufficient-funds"),
                 Map.entry("'coins':'1','seconds':60,'memo':'" + "x".repeat(65) + "'", "memo-too-long"),
                 Map.entry("'coins':'1','seconds':60,'price':{" + asset + "'amount':1}", "malformed-request"),
-                Map.entry("'coins':'1','seconds':604800,'price':{" + asset + "'amount':1,'lastDay':'" + today + "'}", "deadline-too-far"),
+                Map.entry(
+                        "'coins':'1','seconds':604800,'price':{" + asset + "'amount':1,'lastDay':'" + today + "'}",
+                        "deadline-too-far"),
                 Map.entry(asset + "'amount':501,'seconds':60", "insufficient-funds"),
                 Map.entry(asset + "'amount':401,'seconds':604800", "deadline-too-far"),
                 Map.entry(asset + "'amount':251,'seconds':60", "insufficient-lot"),
                 Map.entry("'asset':'NOBODYS','amount':1,'seconds':60", "unknown-asset"));
 
-        codes.forEach((fields, code) -> assertThat(request(fields).extract().<String>path("code")).as(fields).isEqualTo(code));
+        codes.forEach((fields, code) -> assertThat(request(fields).extract().<String>path("code"))
+                .as(fields)
+                .isEqualTo(code));
 
-        refused(post(cafe, "", "k", "'recipient':'" + address(cafe) + "','coins':'1','seconds':60"), 400, "invalid-hold");
+        refused(
+                post(cafe, "", "k", "'recipient':'" + address(cafe) + "','coins':'1','seconds':60"),
+                400,
+                "invalid-hold");
         assertThat(get("/wallets/" + cafe).getLong("accounts[0].nextNonce")).isEqualTo(nonce);
     }
 
@@ -124,7 +146,8 @@ class HoldsApiTest {
     void shouldCountAHoldAndAPriceAsSpending() {
         String dear = place("'asset':'%s','quantity':'1','seconds':3600,'price':{'coins':'2'}".formatted(points));
         String free = place("'coins':'3','seconds':3600");
-        String forPoints = place("'amount':1,'seconds':3600,'price':{'asset':'%s','amount':1,'lastDay':'never'}".formatted(points));
+        String forPoints = place(
+                "'amount':1,'seconds':3600,'price':{'asset':'%s','amount':1,'lastDay':'never'}".formatted(points));
         policy(cafe, Map.of("maxTransfer", 100));
         policy(hotel, Map.of("maxTransfer", 100));
 
@@ -133,22 +156,31 @@ class HoldsApiTest {
         refused(post(hotel, "/" + dear + "/take", "k", ""), 422, "transfer-limit");
         refused(post(hotel, "/" + forPoints + "/take", "k", ""), 422, "asset-not-allowed");
         String small = request("'amount':99,'seconds':3600").extract().path("id");
-        refused(given().contentType(ContentType.JSON).body(Map.of("fee", 2)).post("/wallets/" + cafe + "/transfers/" + small + "/fee").then(), 422, "transfer-limit");
+        refused(
+                given().contentType(ContentType.JSON)
+                        .body(Map.of("fee", 2))
+                        .post("/wallets/" + cafe + "/transfers/" + small + "/fee")
+                        .then(),
+                422,
+                "transfer-limit");
         finish(post(hotel, "/" + free + "/take", "k", ""));
         finish(post(hotel, "/" + forPoints + "/release", "decline", ""));
 
         WalletSteps.wantApproval(hotel);
         WalletSteps.wantApproval(cafe);
-        post(hotel, "/" + dear + "/take", "dear", "").statusCode(202)
+        post(hotel, "/" + dear + "/take", "dear", "")
+                .statusCode(202)
                 .body("state", equalTo("awaiting-approval"))
                 .body("operations[0].hold.price.coins", equalTo("2"));
-        request("'coins':'1.5','seconds':60").statusCode(202)
+        request("'coins':'1.5','seconds':60")
+                .statusCode(202)
                 .body("state", equalTo("awaiting-approval"))
                 .body("operations[0].hold.seconds", equalTo(60));
     }
 
     private String issue(long amount, String lastDay) {
-        return "{'kind':'issue','asset':'%s','recipient':'%s','amount':%d,'lastDay':'%s'}".formatted(points, address(cafe), amount, lastDay);
+        return "{'kind':'issue','asset':'%s','recipient':'%s','amount':%d,'lastDay':'%s'}"
+                .formatted(points, address(cafe), amount, lastDay);
     }
 
     private ValidatableResponse request(String fields) {
@@ -179,7 +211,11 @@ class HoldsApiTest {
     }
 
     private static void policy(String wallet, Map<String, Object> limits) {
-        given().contentType(ContentType.JSON).body(limits).put("/wallets/" + wallet + "/policy").then().statusCode(200);
+        given().contentType(ContentType.JSON)
+                .body(limits)
+                .put("/wallets/" + wallet + "/policy")
+                .then()
+                .statusCode(200);
     }
 
     private static void refused(ValidatableResponse response, int status, String code) {

@@ -22,14 +22,21 @@ public final class BenchOrders {
 
     public static AssetOrders of(WalletBench wallet, SpendingRules rules) {
         Assets assets = new Assets(wallet.nodes());
-        return new AssetOrders(assets, new JdbcWalletStore(wallet.database()), preparer(wallet, assets), transfers(wallet, rules));
+        return new AssetOrders(
+                assets, new JdbcWalletStore(wallet.database()), preparer(wallet, assets), transfers(wallet, rules));
     }
 
     static AssetPreparer preparer(WalletBench wallet, Assets assets) {
         Clock clock = wallet.clock();
         WalletDatabase database = wallet.database();
-        return new AssetPreparer(wallet.nodes(), new AccountViews(wallet.nodes(), clock), assets, new JdbcValidityStore(database),
-                new RefundPreparer(wallet.nodes(), wallet.store(), new JdbcChainStore(database)), new Fees(wallet.nodes(), clock), new Deadlines(Duration.ofHours(1), null, clock));
+        return new AssetPreparer(
+                wallet.nodes(),
+                new AccountViews(wallet.nodes(), clock),
+                assets,
+                new JdbcValidityStore(database),
+                new RefundPreparer(wallet.nodes(), wallet.store(), new JdbcChainStore(database)),
+                new Fees(wallet.nodes(), clock),
+                new Deadlines(Duration.ofHours(1), null, clock));
     }
 
     static TransferSubmitter transfers(WalletBench wallet, SpendingRules rules) {

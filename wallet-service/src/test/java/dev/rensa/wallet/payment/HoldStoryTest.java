@@ -1,39 +1,41 @@
 package dev.rensa.wallet.payment;
 
-import dev.rensa.wallet.key.Account;
-import org.junit.jupiter.api.AfterEach;
-import dev.rensa.wallet.fixture.AssetClient;
-import dev.rensa.protocol.transaction.AssetOperation;
-import org.junit.jupiter.api.BeforeEach;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.rensa.protocol.asset.Day;
-import java.time.Duration;
-import dev.rensa.wallet.fixture.FakeChain;
 import dev.rensa.protocol.crypto.Hash;
-import java.util.HexFormat;
+import dev.rensa.protocol.crypto.PrivateKey;
+import dev.rensa.protocol.transaction.AssetOperation;
 import dev.rensa.protocol.transaction.HoldOperation;
 import dev.rensa.protocol.transaction.HoldTerms;
-import java.time.Instant;
-import java.util.stream.IntStream;
 import dev.rensa.protocol.transaction.Leg;
-import java.util.List;
-import dev.rensa.wallet.transfer.LostTransfer;
-import dev.rensa.wallet.fixture.OutsideIssuer;
-import dev.rensa.wallet.asset.Placeholders;
-import dev.rensa.protocol.crypto.PrivateKey;
 import dev.rensa.service.http.ProblemException;
-import dev.rensa.wallet.transfer.recovery.RecoveryNeed;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
+import dev.rensa.service.progress.Progress;
+import dev.rensa.service.progress.Task;
+import dev.rensa.wallet.asset.Placeholders;
+import dev.rensa.wallet.fixture.AssetClient;
+import dev.rensa.wallet.fixture.FakeChain;
+import dev.rensa.wallet.fixture.OutsideIssuer;
 import dev.rensa.wallet.fixture.TestDatabase;
+import dev.rensa.wallet.key.Account;
+import dev.rensa.wallet.transfer.LostTransfer;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferRefusedException;
 import dev.rensa.wallet.transfer.TransferState;
-import org.junit.jupiter.params.provider.ValueSource;
-import static org.assertj.core.api.Assertions.assertThat;
+import dev.rensa.wallet.transfer.recovery.RecoveryNeed;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedClass;
-import dev.rensa.service.progress.Progress;
-import dev.rensa.service.progress.Task;
+import org.junit.jupiter.params.provider.ValueSource;
+
 /** A seller has 100 of the goods, and a buyer 100 of the money. One is coins, and the other points. */
 @ParameterizedClass(name = "the goods are points: {0}")
 @ValueSource(booleans = {false, true})
@@ -111,8 +113,10 @@ class HoldStoryTest {
         assertThat(answerTo(() -> bench.takeAll(buyer, taken.id(), "take"))).isEqualTo("busy");
         recover();
 
-        assertThat(bench.end(bench.takeAll(buyer, taken.id(), "take")).transaction()).isEqualTo(take.transaction());
-        assertThat(answerTo(() -> bench.takeAll(buyer, taken.id(), "another key"))).isEqualTo("unknown-hold");
+        assertThat(bench.end(bench.takeAll(buyer, taken.id(), "take")).transaction())
+                .isEqualTo(take.transaction());
+        assertThat(answerTo(() -> bench.takeAll(buyer, taken.id(), "another key")))
+                .isEqualTo("unknown-hold");
         assertThat(bench.placed(offer(60, 70, "taken"))).isEqualTo(taken);
         assertThat(answerTo(() -> offer(5, 5, "open"))).isEqualTo("idempotency-key-reused");
         assertThat(chain.holds()).containsExactly(open);
@@ -195,16 +199,20 @@ class HoldStoryTest {
         PrivateKey stranger = PrivateKey.of(HexFormat.of().parseHex("09".repeat(32)));
         chain.fund(stranger.publicKey(), 100);
         long deadline = chain.timeMillis() + 60_000;
-        issuer.carryOutAs(stranger, IntStream.range(0, 100)
-                .mapToObj(salt -> new HoldOperation.Place(new HoldTerms(stranger.publicKey(), seller.key(), Leg.ofCoins(1), Leg.NONE, deadline, salt, "")))
-                .toArray(AssetOperation[]::new));
+        issuer.carryOutAs(
+                stranger,
+                IntStream.range(0, 100)
+                        .mapToObj(salt -> new HoldOperation.Place(new HoldTerms(
+                                stranger.publicKey(), seller.key(), Leg.ofCoins(1), Leg.NONE, deadline, salt, "")))
+                        .toArray(AssetOperation[]::new));
         HoldTerms hold = bench.placed(offer(60, 70, "offer"));
         bench.late.round();
         passDeadline(hold);
 
         bench.late.round();
 
-        bench.wallet.runUntil(() -> bench.wallet.store().open(chain.network(), seller.key()).isEmpty());
+        bench.wallet.runUntil(
+                () -> bench.wallet.store().open(chain.network(), seller.key()).isEmpty());
         assertThat(chain.holds()).hasSize(100).doesNotContain(hold);
     }
 
@@ -226,7 +234,8 @@ class HoldStoryTest {
     private void releaseLateHolds() {
         bench.wallet.runUntil(() -> {
             bench.late.round();
-            return chain.holds().isEmpty() && bench.wallet.store().open(chain.network(), seller.key()).isEmpty();
+            return chain.holds().isEmpty()
+                    && bench.wallet.store().open(chain.network(), seller.key()).isEmpty();
         });
         bench.late.round();
         bench.clock.pass(Duration.ofSeconds(1));
@@ -234,13 +243,18 @@ class HoldStoryTest {
     }
 
     private void assertOwned(long sellersGoods, long sellersMoney, long buyersGoods, long buyersMoney) {
-        assertThat(List.of(owned(seller, sellsPoints), owned(seller, !sellsPoints), owned(buyer, sellsPoints), owned(buyer, !sellsPoints)))
+        assertThat(List.of(
+                        owned(seller, sellsPoints),
+                        owned(seller, !sellsPoints),
+                        owned(buyer, sellsPoints),
+                        owned(buyer, !sellsPoints)))
                 .containsExactly(sellersGoods, sellersMoney, buyersGoods, buyersMoney);
     }
 
     private long owned(Account account, boolean isPoints) {
         return isPoints
-                ? new AssetClient(bench.wallet, account).lots(account.key()).stream().reduce(0L, Long::sum)
+                ? new AssetClient(bench.wallet, account)
+                        .lots(account.key()).stream().reduce(0L, Long::sum)
                 : chain.balance(account.key());
     }
 

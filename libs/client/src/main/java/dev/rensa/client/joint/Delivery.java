@@ -47,7 +47,7 @@ final class Delivery {
     private boolean mayBePaid;
 
     Delivery(Function<HttpCall, JsonObject> node, Proposal proposal, Duration patience, ReceiptVerifier verifier) {
-this.verifier = verifier;
+        this.verifier = verifier;
         this.node = node;
         this.proposal = proposal;
         this.address = proposal.account().address();

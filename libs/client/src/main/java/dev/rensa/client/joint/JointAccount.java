@@ -1,9 +1,9 @@
 package dev.rensa.client.joint;
 
-import dev.rensa.client.receipt.ReceiptVerifier;
 import dev.rensa.client.error.JointException;
 import dev.rensa.client.json.JsonObject;
 import dev.rensa.client.receipt.ProvenNetwork;
+import dev.rensa.client.receipt.ReceiptVerifier;
 import java.util.List;
 
 /**

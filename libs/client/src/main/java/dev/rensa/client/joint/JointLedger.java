@@ -1,11 +1,11 @@
 package dev.rensa.client.joint;
 
-import dev.rensa.client.receipt.ReceiptVerifier;
 import com.google.errorprone.annotations.CheckReturnValue;
 import dev.rensa.client.error.JointException;
 import dev.rensa.client.http.HttpCall;
 import dev.rensa.client.http.WalletConnection;
 import dev.rensa.client.json.JsonObject;
+import dev.rensa.client.receipt.ReceiptVerifier;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Map;

@@ -135,7 +135,10 @@ public final class ProposalOrder {
         long replacing = Math.max(minimumFee().mon(), offered + offered / 10 + 1);
         // The other proposal may never have been signed, so its fee alone must not make a cancellation expensive.
         boolean mayWait = state.number("pendingTransactions") > 0
-                && replacing <= Math.min(state.number("balance"), 2 * minimumFee().mon() + Coins.of(1).mon());
+                && replacing
+                        <= Math.min(
+                                state.number("balance"),
+                                2 * minimumFee().mon() + Coins.of(1).mon());
         return order.ofOperations(
                 state,
                 new OperationWriter(node, account, false),

@@ -1,42 +1,44 @@
 package dev.rensa.network.fault;
 
-import dev.rensa.protocol.address.Address;
-import org.junit.jupiter.api.AfterEach;
-import dev.rensa.protocol.money.Amount;
-import java.util.ArrayList;
-import dev.rensa.network.cluster.Await;
-import java.util.concurrent.ConcurrentHashMap;
-import dev.rensa.network.cluster.FundedAccount;
-import java.util.stream.Gatherers;
-import dev.rensa.protocol.genesis.Genesis;
-import java.util.HashSet;
-import java.util.HexFormat;
-import java.io.IOException;
-import java.util.stream.IntStream;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.fasterxml.jackson.databind.JsonNode;
-import java.util.List;
+import dev.rensa.fixture.Patience;
+import dev.rensa.network.cluster.Await;
+import dev.rensa.network.cluster.FundedAccount;
 import dev.rensa.network.cluster.LocalNetwork;
 import dev.rensa.network.cluster.LocalService;
 import dev.rensa.network.cluster.LocalWallet;
+import dev.rensa.network.cluster.TestGenesis;
+import dev.rensa.protocol.address.Address;
+import dev.rensa.protocol.genesis.Genesis;
+import dev.rensa.protocol.money.Amount;
+import dev.rensa.protocol.transaction.Transaction;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import dev.rensa.fixture.Patience;
-import java.util.function.Predicate;
 import java.util.Random;
 import java.util.Set;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
-import dev.rensa.network.cluster.TestGenesis;
-import dev.rensa.protocol.transaction.Transaction;
-import static org.assertj.core.api.Assertions.assertThat;
-import java.nio.file.Path;
-import java.nio.file.Files;
-import org.junit.jupiter.api.Tag;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
+import java.util.stream.Gatherers;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
 /**
  * A café sells 10 points for 7 mon, again and again, and a hotel buys them. Each has its own wallet service. Every sixth
  * offer lasts only a second, and the hotel answers around its deadline. The other 1,000 must all be exchanged.
@@ -76,7 +78,9 @@ class ExchangesIT {
         for (LocalService service : List.copyOf(frozen)) {
             signal("-CONT", service);
         }
-        Stream.of(cafe, hotel).filter(Objects::nonNull).forEach(party -> party.service().close());
+        Stream.of(cafe, hotel)
+                .filter(Objects::nonNull)
+                .forEach(party -> party.service().close());
         network.close();
     }
 
@@ -86,14 +90,19 @@ class ExchangesIT {
         open();
 
         try (ExecutorService clients = Executors.newVirtualThreadPerTaskExecutor()) {
-            List<Future<?>> work = IntStream.range(0, CLIENTS).<Future<?>>mapToObj(_ -> clients.submit(this::exchangeAll)).toList();
+            List<Future<?>> work = IntStream.range(0, CLIENTS)
+                    .<Future<?>>mapToObj(_ -> clients.submit(this::exchangeAll))
+                    .toList();
             causeFaults(work);
             for (Future<?> client : work) {
                 client.get();
             }
         }
 
-        Await.until("the café has released its late holds", Patience.BOUND, () -> "some are open",
+        Await.until(
+                "the café has released its late holds",
+                Patience.BOUND,
+                () -> "some are open",
                 () -> cafe.client().get(cafe.path() + "/holds").path("holds").isEmpty());
         repeatAll();
         assertStatements();
@@ -109,13 +118,22 @@ class ExchangesIT {
         cafe = party("cafe");
         hotel = party("hotel");
         for (Party party : List.of(cafe, hotel)) {
-            Transaction coins = founder.transfer(genesis.networkHash(), Address.parse(party.address(), "rns").key(), Amount.ofCoins(1), Amount.ZERO);
-            new PatientClient(network.nodes().getFirst().url()).post("/transactions", "{'raw':'" + HexFormat.of().formatHex(coins.toBytes()) + "'}");
-            Patience.until("the coin has arrived", () -> party.client().get(party.path()).path("balance").asLong() > 0);
+            Transaction coins = founder.transfer(
+                    genesis.networkHash(), Address.parse(party.address(), "rns").key(), Amount.ofCoins(1), Amount.ZERO);
+            new PatientClient(network.nodes().getFirst().url())
+                    .post("/transactions", "{'raw':'" + HexFormat.of().formatHex(coins.toBytes()) + "'}");
+            Patience.until(
+                    "the coin has arrived",
+                    () -> party.client().get(party.path()).path("balance").asLong() > 0);
         }
-        String define = "{'operations':[{'kind':'define','definition':{'symbol':'POINT'}},{'kind':'issue','asset':'POINT','recipient':'%s','amount':%d}]}"
-                .formatted(cafe.address(), ISSUED);
-        assertThat(cafe.client().pay(cafe.path() + "/operations", "define", define).path("state").asText()).isEqualTo("final");
+        String define =
+                "{'operations':[{'kind':'define','definition':{'symbol':'POINT'}},{'kind':'issue','asset':'POINT','recipient':'%s','amount':%d}]}"
+                        .formatted(cafe.address(), ISSUED);
+        assertThat(cafe.client()
+                        .pay(cafe.path() + "/operations", "define", define)
+                        .path("state")
+                        .asText())
+                .isEqualTo("final");
     }
 
     private Party party(String name) {
@@ -124,14 +142,19 @@ class ExchangesIT {
         service.awaitReady();
         PatientClient client = new PatientClient(service.url());
         JsonNode wallet = client.post("/wallets", "{'label':'" + name + "'}");
-        return new Party(service, client, "/wallets/" + wallet.path("id").asText(), wallet.path("address").asText());
+        return new Party(
+                service,
+                client,
+                "/wallets/" + wallet.path("id").asText(),
+                wallet.path("address").asText());
     }
 
     private void exchangeAll() {
         for (int number = next.getAndIncrement(); number < OFFERS; number = next.getAndIncrement()) {
             JsonNode offer = offer(number);
             if (isRace(number) && offer.path("state").asText().equals("final")) {
-                long answerAt = offer.at("/operations/0/hold/deadlineMillis").asLong() - new Random(seed + number).nextInt(300);
+                long answerAt =
+                        offer.at("/operations/0/hold/deadlineMillis").asLong() - new Random(seed + number).nextInt(300);
                 Patience.until("the deadline is near", () -> System.currentTimeMillis() >= answerAt);
             }
             done.put(number, new Exchange(offer, take(number, offer)));
@@ -143,8 +166,9 @@ class ExchangesIT {
     }
 
     private JsonNode offer(int number) {
-        String body = "{'recipient':'%s','asset':'POINT','amount':%d,'price':{'amount':%d},'seconds':%d,'memo':'%d','fee':0}"
-                .formatted(hotel.address(), POINTS, PRICE, isRace(number) ? 1 : 3_600, number);
+        String body =
+                "{'recipient':'%s','asset':'POINT','amount':%d,'price':{'amount':%d},'seconds':%d,'memo':'%d','fee':0}"
+                        .formatted(hotel.address(), POINTS, PRICE, isRace(number) ? 1 : 3_600, number);
         return cafe.client().pay(cafe.path() + "/holds", "offer-" + number, body);
     }
 
@@ -153,10 +177,13 @@ class ExchangesIT {
         if (!offer.path("state").asText().equals("final")) {
             return offer;
         }
-        String path = hotel.path() + "/holds/" + offer.at("/operations/0/hold/id").asText() + "/take";
-        return Patience.await().until(
-                () -> hotel.client().pay(path, "take-" + number, "{'fee':0}"),
-                answer -> isRace(number) || !answer.path("code").asText().equals("unknown-hold"));
+        String path =
+                hotel.path() + "/holds/" + offer.at("/operations/0/hold/id").asText() + "/take";
+        return Patience.await()
+                .until(
+                        () -> hotel.client().pay(path, "take-" + number, "{'fee':0}"),
+                        answer ->
+                                isRace(number) || !answer.path("code").asText().equals("unknown-hold"));
     }
 
     private void causeFaults(List<Future<?>> work) throws IOException, InterruptedException {
@@ -187,7 +214,9 @@ class ExchangesIT {
 
     /** A client that has ended early has failed, and the caller then reports its reason. */
     private void awaitOffer(int number, List<Future<?>> work) {
-        Patience.until("offer " + number + " is made", () -> next.get() >= number || work.stream().anyMatch(Future::isDone));
+        Patience.until(
+                "offer " + number + " is made",
+                () -> next.get() >= number || work.stream().anyMatch(Future::isDone));
     }
 
     private static void restart(LocalService service) {
@@ -217,42 +246,60 @@ class ExchangesIT {
     /** Every request gets its first answer again, also one that the hotel's database has lost. */
     private void repeatAll() {
         done.entrySet().stream()
-                .gather(Gatherers.mapConcurrent(CLIENTS, each -> Map.entry(each, take(each.getKey(), each.getValue().offer()))))
+                .gather(Gatherers.mapConcurrent(
+                        CLIENTS,
+                        each -> Map.entry(
+                                each, take(each.getKey(), each.getValue().offer()))))
                 .forEach(repeated -> {
                     Exchange first = repeated.getKey().getValue();
                     Exchange again = new Exchange(first.offer(), repeated.getValue());
-                    assertThat(again.isPaid()).as("%s after %s", again.take(), first.take()).isEqualTo(first.isPaid());
-                    assertThat(first.isPaid() || isRace(repeated.getKey().getKey())).as("%s", first).isTrue();
+                    assertThat(again.isPaid())
+                            .as("%s after %s", again.take(), first.take())
+                            .isEqualTo(first.isPaid());
+                    assertThat(first.isPaid() || isRace(repeated.getKey().getKey()))
+                            .as("%s", first)
+                            .isTrue();
                 });
     }
 
     private void assertStatements() {
         List<String> paid = numbers(Exchange::isPaid);
-        List<String> placed = numbers(each -> each.offer().path("state").asText().equals("final"));
-        List<String> returned = placed.stream().filter(each -> !paid.contains(each)).toList();
+        List<String> placed =
+                numbers(each -> each.offer().path("state").asText().equals("final"));
+        List<String> returned =
+                placed.stream().filter(each -> !paid.contains(each)).toList();
         System.out.printf("%d placed, %d exchanged, %d returned%n", placed.size(), paid.size(), returned.size());
         assertThat(returned).as("offers that have lost their race").isNotEmpty();
 
         assertStatement(cafe, "", paid.size() * PRICE, Map.of("price", paid));
         assertStatement(hotel, "", Amount.MON_PER_COIN - paid.size() * PRICE, Map.of("price", paid));
-        assertStatement(cafe, "&asset=POINT", ISSUED - paid.size() * POINTS, Map.of("hold", placed, "release", returned));
+        assertStatement(
+                cafe, "&asset=POINT", ISSUED - paid.size() * POINTS, Map.of("hold", placed, "release", returned));
         assertStatement(hotel, "&asset=POINT", paid.size() * POINTS, Map.of("take", paid));
     }
 
     private List<String> numbers(Predicate<Exchange> test) {
-        return done.keySet().stream().filter(number -> test.test(done.get(number))).map(String::valueOf).toList();
+        return done.keySet().stream()
+                .filter(number -> test.test(done.get(number)))
+                .map(String::valueOf)
+                .toList();
     }
 
-    private static void assertStatement(Party party, String asset, long closing, Map<String, List<String>> memosByKind) {
+    private static void assertStatement(
+            Party party, String asset, long closing, Map<String, List<String>> memosByKind) {
         List<JsonNode> rows = new ArrayList<>();
         String path = party.path() + "/statement?limit=1000" + asset;
-        JsonNode page = Patience.await().until(() -> party.client().get(path), first -> first.at("/closing/amount").asLong() == closing);
+        JsonNode page = Patience.await()
+                .until(
+                        () -> party.client().get(path),
+                        first -> first.at("/closing/amount").asLong() == closing);
         page.path("rows").forEach(rows::add);
         while (page.has("next")) {
             page = party.client().get(path + "&after=" + page.path("next").asText());
             page.path("rows").forEach(rows::add);
         }
-        assertThat(rows.stream().mapToLong(row -> row.path("amount").asLong()).sum()).isEqualTo(closing);
+        assertThat(rows.stream().mapToLong(row -> row.path("amount").asLong()).sum())
+                .isEqualTo(closing);
         memosByKind.forEach((kind, memos) -> assertThat(rows)
                 .filteredOn(row -> row.path("kind").asText().equals(kind))
                 .extracting(row -> row.path("memo").asText())

@@ -1,24 +1,26 @@
 package dev.rensa.network.fault;
 
-import java.util.function.Predicate;
-import dev.rensa.network.cluster.Await;
-import java.time.Duration;
-import java.io.IOException;
 import com.fasterxml.jackson.databind.JsonNode;
-import java.util.Objects;
-import dev.rensa.fixture.Patience;
-import java.util.Set;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.rensa.fixture.Patience;
+import dev.rensa.network.cluster.Await;
+import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Predicate;
+
 /** Calls a service as a careful program does: it repeats each request until the answer is certain. Thread-safe. */
 final class PatientClient {
 
     private static final ObjectMapper JSON = new ObjectMapper();
-    private static final HttpClient HTTP = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+    private static final HttpClient HTTP =
+            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     private static final Set<String> ENDS = Set.of("final", "failed", "replaced", "expired");
 
     private final URI service;
@@ -39,8 +41,12 @@ final class PatientClient {
     /** Returns the transfer when it has ended, or the refusal. */
     JsonNode pay(String path, String key, String body) {
         return certain(
-                withBody(path, body).header("Idempotency-Key", key).header("Prefer", "wait=5").build(),
-                answer -> answer.has("code") || ENDS.contains(answer.path("state").asText()));
+                withBody(path, body)
+                        .header("Idempotency-Key", key)
+                        .header("Prefer", "wait=5")
+                        .build(),
+                answer ->
+                        answer.has("code") || ENDS.contains(answer.path("state").asText()));
     }
 
     private HttpRequest.Builder request(String path) {
@@ -48,7 +54,9 @@ final class PatientClient {
     }
 
     private HttpRequest.Builder withBody(String path, String body) {
-        return request(path).header("Content-Type", "application/json").POST(HttpRequest.BodyPublishers.ofString(body.replace('\'', '"')));
+        return request(path)
+                .header("Content-Type", "application/json")
+                .POST(HttpRequest.BodyPublishers.ofString(body.replace('\'', '"')));
     }
 
     private static JsonNode certain(HttpRequest request, Predicate<JsonNode> isCertain) {

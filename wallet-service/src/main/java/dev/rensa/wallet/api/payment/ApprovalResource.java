@@ -1,6 +1,5 @@
 package dev.rensa.wallet.api.payment;
 
-import java.util.Locale;
 import static dev.rensa.wallet.transfer.recovery.RecoveryNeed.COMPLETE_HISTORY;
 import static dev.rensa.wallet.transfer.recovery.RecoveryNeed.NEXT_NONCE;
 import static dev.rensa.wallet.transfer.recovery.RecoveryNeed.REFUSAL;
@@ -32,6 +31,7 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.MediaType;
 import java.util.List;
+import java.util.Locale;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
@@ -147,11 +147,14 @@ public class ApprovalResource {
                     boolean unpaid,
             @QueryParam("kind")
                     @Pattern(regexp = "assets|holds")
-                    @Schema(description = "Confirms that the caller has seen the `operations`. Assets need `assets`, and a hold or a price needs `holds`")
+                    @Schema(
+                            description =
+                                    "Confirms that the caller has seen the `operations`. Assets need `assets`, and a hold or a price needs `holds`")
                     @Nullable
                     String kind) {
 
-        Approvals.Expected expected = kind == null ? Approvals.Expected.COINS : Approvals.Expected.valueOf(kind.toUpperCase(Locale.ROOT));
+        Approvals.Expected expected =
+                kind == null ? Approvals.Expected.COINS : Approvals.Expected.valueOf(kind.toUpperCase(Locale.ROOT));
         return presenter.view(approvals.approve(approvalId, caller.actor(), unpaid, expected, this::prepare));
     }
 

@@ -302,10 +302,13 @@ public final class Repayments implements LostPayments {
     /** A late hold that is not open cannot be placed again, so its release need not wait for any lost transfer. */
     private boolean isRefusedForGood(Transfer transfer) {
         String code = String.valueOf(transfer.reasonCode());
-        long ledgerMillis = nodes.ledger().map(StatusView.LedgerView::timeMillis).orElse(0L);
+        long ledgerMillis =
+                nodes.ledger().map(StatusView.LedgerView::timeMillis).orElse(0L);
         return PERMANENT_REFUSALS.contains(code)
                 || (code.equals(RejectionReason.UNKNOWN_HOLD.code())
-                        && transfer.paidOperations().stream().allMatch(each -> !(each instanceof HoldOperation it) || it.terms().isLateAt(ledgerMillis)));
+                        && transfer.paidOperations().stream()
+                                .allMatch(each -> !(each instanceof HoldOperation it)
+                                        || it.terms().isLateAt(ledgerMillis)));
     }
 
     /** One refused customer must not take the points of the others. False if nothing of the transfer can be paid. */

@@ -1,9 +1,5 @@
 package dev.rensa.wallet.shop.lostkey;
 
-import dev.rensa.protocol.transaction.HoldOperation;
-import dev.rensa.protocol.transaction.HoldTerms;
-import dev.rensa.protocol.transaction.Leg;
-import java.util.Map;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -19,6 +15,9 @@ import dev.rensa.protocol.transaction.AssetOperation.Issue;
 import dev.rensa.protocol.transaction.AssetOperation.Reclaim;
 import dev.rensa.protocol.transaction.AssetOperation.Send;
 import dev.rensa.protocol.transaction.AssetOperation.SetStanding;
+import dev.rensa.protocol.transaction.HoldOperation;
+import dev.rensa.protocol.transaction.HoldTerms;
+import dev.rensa.protocol.transaction.Leg;
 import dev.rensa.protocol.transaction.OperationKind;
 import dev.rensa.wallet.asset.Placeholders;
 import dev.rensa.wallet.fixture.AssetClient;
@@ -33,6 +32,7 @@ import dev.rensa.wallet.transfer.TransferState;
 import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -135,12 +135,16 @@ class LostKeyRecoveriesTest {
     void shouldRecoverWhatTheFinderHasHeldForAnAccomplice() {
         long deadline = chain.timeMillis() + HoldTerms.MAX_AHEAD_MILLIS;
         List<AssetOperation> holds = IntStream.range(0, 100)
-                .<AssetOperation>mapToObj(salt -> new HoldOperation.Place(
-                        new HoldTerms(lost, ACCOMPLICE, new Leg(points.id(), Day.NEVER, 1_000), Leg.NONE, deadline, salt, "")))
+                .<AssetOperation>mapToObj(salt -> new HoldOperation.Place(new HoldTerms(
+                        lost, ACCOMPLICE, new Leg(points.id(), Day.NEVER, 1_000), Leg.NONE, deadline, salt, "")))
                 .toList();
-        chain.mineExactly(List.of(AssetBody.of(Genesis.networkId(chain.network()), lost, 0, holds).sign(finder, chain.network(), new byte[32])));
+        chain.mineExactly(List.of(AssetBody.of(Genesis.networkId(chain.network()), lost, 0, holds)
+                .sign(finder, chain.network(), new byte[32])));
 
-        String id = shop.recoveries.start(points, lost, NEW_ACCOUNT, "local").recovery().id();
+        String id = shop.recoveries
+                .start(points, lost, NEW_ACCOUNT, "local")
+                .recovery()
+                .id();
         shop.runUntil(() -> !shop.recoveries.find(id).orElseThrow().recovery().isOpen());
 
         assertThat(shop.recoveries.find(id).orElseThrow().state()).isEqualTo("final");
