@@ -106,7 +106,7 @@ class JointCommandsTest {
                 .isZero();
 
         assertThat(run("show ~/genesis --save-digest ~/digest" + ACCOUNT, "").status())
-                .isOne();
+                .isEqualTo(2);
         assertThat(folder.resolve("digest")).doesNotExist();
     }
 
