@@ -24,7 +24,7 @@ final class Transcript {
 
     /** The fields that the last release lacks. Any other new field is a difference. */
     private static final Set<String> ADDED_FIELDS =
-            Set.of("shownAs", "shownMemo", "earnedAt", "secondary", "requests", "mayBePaid");
+            Set.of("shownAs", "shownMemo", "earnedAt", "secondary", "requests", "mayBePaid", "held", "heldQuantity");
 
     /** Times, cursors and the numbers of events. Only their presence is compared. */
     private static final Pattern VARYING_FIELD = Pattern.compile(".*Millis|next|sequence");
