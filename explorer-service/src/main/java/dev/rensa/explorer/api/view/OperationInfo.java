@@ -86,9 +86,10 @@ public record OperationInfo(
             return false;
         }
         HoldInfo.LegInfo price = hold.price();
-        return taken != null && price != null
-                ? price.asset() == null
-                : hold.held().asset() == null
+        if (taken != null && price != null) {
+            return price.asset() == null;
+        }
+        return hold.held().asset() == null
                         && (taken == null || taken < hold.held().amount());
     }
 }
