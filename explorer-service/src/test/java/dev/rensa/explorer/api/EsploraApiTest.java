@@ -160,7 +160,9 @@ class EsploraApiTest {
         post(hex).statusCode(409).contentType(Problem.MEDIA_TYPE).body("code", equalTo("already-known"));
         post("00" + hex).statusCode(400).contentType(Problem.MEDIA_TYPE);
         post("not hexadecimal").statusCode(400).body("code", equalTo("malformed"));
-        post("0".repeat(2 * Transaction.LARGEST_BYTES + 2)).statusCode(400).body("code", equalTo("size-limit"));
+        post("0".repeat(2 * Transaction.LARGEST_JOINT_BYTES + 2))
+                .statusCode(400)
+                .body("code", equalTo("size-limit"));
     }
 
     @Test

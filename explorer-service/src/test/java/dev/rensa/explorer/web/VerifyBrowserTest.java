@@ -222,12 +222,12 @@ class VerifyBrowserTest extends BrowserStories {
             shown.put(cells[0], page.locator(VERDICT).innerText().replaceAll("\\s+", " "));
         }
 
-        assertThat(shown.get("hold")).contains("Hold 300 RNS Reserved, not paid.", "Deadline");
-        assertThat(shown.get("offer")).contains("not paid", "Price asked 5 RNS").doesNotContain("Price paid");
-        assertThat(shown.get("partial-take")).contains("Take 240 RNS", "Returned 60 RNS");
+        assertThat(shown.get("hold")).contains("Hold 300 EXC Reserved, not paid.", "Deadline");
+        assertThat(shown.get("offer")).contains("not paid", "Price asked 5 EXC").doesNotContain("Price paid");
+        assertThat(shown.get("partial-take")).contains("Take 240 EXC", "Returned 60 EXC");
         assertThat(shown.get("points-exchange")).contains("Exchange 300 POINT", "Price paid 120.5 MILE");
         assertThat(shown.get("release"))
-                .contains("Release 2 RNS Nothing was paid.")
+                .contains("Release 2 EXC Nothing was paid.")
                 .doesNotContain("Price");
         choose(page, "#receipt", Files.readString(folder.resolve("several.json")));
         Browser.picture(page, "verify-holds", true);

@@ -90,6 +90,6 @@ public record OperationInfo(
             return price.asset() == null;
         }
         return hold.held().asset() == null
-                        && (taken == null || taken < hold.held().amount());
+                && (taken == null || taken < hold.held().amount());
     }
 }
