@@ -8,6 +8,7 @@ import dev.rensa.bench.sales.SalesRound.Usage;
 import dev.rensa.network.cluster.LocalNode;
 import dev.rensa.network.cluster.LocalWallet;
 import dev.rensa.network.cluster.NodeProbe;
+import dev.rensa.protocol.block.RulesVersion;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -61,7 +62,8 @@ final class ShopNetwork implements AutoCloseable {
     /** Starts everything, and creates shops and customers. */
     ShopNetwork(Version version, SalesPlan.Store database, Variant variant, Path directory, int customers) {
         this.version = version;
-        network = new DefaultNetwork(directory, VALIDATORS, List.of(), Map.of());
+        // The last release must be able to run the network too.
+        network = new DefaultNetwork(directory, VALIDATORS, List.of(), Map.of(), "--rules=" + RulesVersion.REFUNDS);
         postgres = database == SalesPlan.Store.SQLITE ? Optional.empty() : Optional.of(new BenchPostgres(directory));
         postgres.ifPresent(server -> settings.putAll(server.settings("wallet")));
         distant =
