@@ -248,15 +248,15 @@ class IndexedHoldsTest {
     void shouldPageThroughIncomingHoldsFromTheLargest() {
         append(signed(
                 ALICE,
-                LongStream.of(1, 300, 2)
+                LongStream.of(1, 300, 2, 5, 4)
                         .mapToObj(mon -> new Place(terms(leg("RNS", mon), Leg.NONE, FAR)))
                         .toArray(AssetOperation[]::new)));
 
-        HoldInfo.AccountHoldsInfo first = holds.of(address(CAROL), "incoming", null, 2);
-        HoldInfo.AccountHoldsInfo last = holds.of(address(CAROL), "incoming", first.next(), 2);
+        HoldInfo.AccountHoldsInfo first = holds.of(address(CAROL), "incoming", null, 3);
+        HoldInfo.AccountHoldsInfo last = holds.of(address(CAROL), "incoming", first.next(), 3);
 
-        assertThat(first.holds()).extracting("terms.held.amount").containsExactly(300L, 2L);
-        assertThat(last.holds()).extracting("terms.held.amount").containsExactly(1L);
+        assertThat(first.holds()).extracting("terms.held.amount").containsExactly(300L, 5L, 4L);
+        assertThat(last.holds()).extracting("terms.held.amount").containsExactly(2L, 1L);
         assertThat(last.next()).isNull();
     }
 
