@@ -4,22 +4,14 @@ import dev.rensa.protocol.genesis.Genesis;
 import dev.rensa.protocol.genesis.GenesisDocument;
 import dev.rensa.protocol.receipt.InvalidReceiptException;
 import dev.rensa.protocol.receipt.Receipt;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 
 /** The frozen receipts and genesis documents of assets. The README of the vectors describes them. */
 public final class AssetVectors {
     private AssetVectors() {}
 
     public static String text(String name) {
-        try {
-            return Files.readString(Path.of("src/test/resources/vectors/assets", name + ".json"))
-                    .strip();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return String.join("\n", VectorFile.allLines("assets/" + name + ".json"))
+                .strip();
     }
 
     public static Genesis genesis(String name) {

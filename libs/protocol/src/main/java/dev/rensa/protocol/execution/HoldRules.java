@@ -53,6 +53,7 @@ final class HoldRules {
         return broken;
     }
 
+    /** R-O8: the entry, the markers and the lots. */
     private void carryOut(HoldOperation operation) {
         boolean isNew = operation instanceof HoldOperation.Place;
         state.put(new OpenHold(key, isNew));

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.fail;
 
-import dev.rensa.protocol.AssetVectors;
 import dev.rensa.protocol.JointVectors;
+import dev.rensa.protocol.VectorFile;
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.block.BlockHeader;
 import dev.rensa.protocol.crypto.BlockHash;
@@ -16,6 +16,7 @@ import dev.rensa.protocol.genesis.Genesis;
 import dev.rensa.protocol.joint.JointSignatures;
 import dev.rensa.protocol.money.Amount;
 import dev.rensa.protocol.receipt.InvalidReceiptException;
+import dev.rensa.protocol.receipt.Receipt;
 import dev.rensa.protocol.transaction.AssetTransaction;
 import dev.rensa.protocol.transaction.CoinTransaction;
 import dev.rensa.protocol.transaction.Transaction;
@@ -57,9 +58,18 @@ class MutatedBytesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"all-operations", "reversals"})
+    @ValueSource(
+            strings = {
+                "assets/all-operations",
+                "assets/reversals",
+                "holds/points-exchange",
+                "holds/several",
+                "holds/release"
+            })
     void shouldRefuseMutatedOperationsOrReadThemExactly(String name) throws InvalidReceiptException {
-        byte[] bytes = AssetVectors.receipt(name).transaction().toBytes();
+        byte[] bytes = Receipt.parse(VectorFile.lines(name + ".json").getFirst())
+                .transaction()
+                .toBytes();
 
         // A transaction keeps its bytes, so only its body shows what was read.
         int refused = mutate(

@@ -13,13 +13,14 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The rules of docs/reference/protocol-assets.md, written again with maps and big integers. It uses no class of the
- * protocol. Unlike the real state, it searches for expired lots whenever time passes, and adds up a journal for its
+ * The rules of docs/reference/protocol-assets.md and protocol-holds.md, written again with maps and big integers. It uses
+ * no class of the protocol. Unlike the real state, it searches for expired lots whenever time passes, and adds up a journal for its
  * totals.
  */
 final class AssetModel {
     static final long NEVER = Long.MAX_VALUE;
     static final long COIN = 100_000_000;
+    static final long MONTH_MILLIS = 31 * 86_400_000L;
     static final String OK = "ok";
 
     /** The recipient of an appointment that leaves no guardian. */
@@ -35,7 +36,36 @@ final class AssetModel {
             boolean controllable) {}
 
     /** An operation uses the fields of its kind. */
-    record Step(String kind, Asset asset, int holder, int recipient, long day, long amount, List<BigInteger> totals) {}
+    record Step(
+            String kind,
+            Asset asset,
+            int holder,
+            int recipient,
+            long day,
+            long amount,
+            List<BigInteger> totals,
+            Hold hold) {
+
+        Step(String kind, Asset asset, int holder, int recipient, long day, long amount, List<BigInteger> totals) {
+            this(kind, asset, holder, recipient, day, amount, totals, null);
+        }
+
+        Step(String kind, Hold hold, long amount) {
+            this(kind, hold.held().asset(), 0, 0, 0, amount, List.of(), hold);
+        }
+
+        long coinsSpent() {
+            Side paid = kind.equals("hold") ? hold.held() : kind.equals("take") ? hold.price() : Side.FREE;
+            return paid.asset() == null ? paid.amount() : 0;
+        }
+    }
+
+    /** One side of a hold. Coins have no asset. */
+    record Side(Asset asset, long day, long amount) {
+        static final Side FREE = new Side(null, NEVER, 0);
+    }
+
+    record Hold(int payer, int payee, Side held, Side price, long deadline) {}
 
     record Order(int rules, int sender, long nonce, long fee, List<Step> steps) {}
 
@@ -51,10 +81,14 @@ final class AssetModel {
     final Map<Asset, Integer> guardians = new HashMap<>();
     final Map<Pocket, BigInteger> live = new LinkedHashMap<>();
     final Map<Pocket, BigInteger> expired = new LinkedHashMap<>();
+
+    /** The open holds, and whether their points have expired. */
+    final Map<Hold, Boolean> holds = new LinkedHashMap<>();
+
     private final Set<Integer> known = new HashSet<>();
     private final Set<Mark> marks = new HashSet<>();
     private final List<Line> journal = new ArrayList<>();
-    private long nowMillis;
+    long nowMillis;
 
     AssetModel copy() {
         AssetModel copy = new AssetModel();
@@ -64,6 +98,7 @@ final class AssetModel {
         copy.guardians.putAll(guardians);
         copy.live.putAll(live);
         copy.expired.putAll(expired);
+        copy.holds.putAll(holds);
         copy.known.addAll(known);
         copy.marks.addAll(marks);
         copy.journal.addAll(journal);
@@ -77,7 +112,11 @@ final class AssetModel {
     }
 
     long today(Asset asset) {
-        return Instant.ofEpochMilli(nowMillis)
+        return dayAt(nowMillis, asset);
+    }
+
+    private static long dayAt(long timeMillis, Asset asset) {
+        return Instant.ofEpochMilli(timeMillis)
                 .atOffset(ZoneOffset.ofTotalSeconds(asset.offsetMinutes() * 60))
                 .toLocalDate()
                 .toEpochDay();
@@ -90,6 +129,13 @@ final class AssetModel {
                 BigInteger rest = live.remove(pocket);
                 expired.put(pocket, rest);
                 journal.add(new Line(pocket.asset(), pocket.lastDay(), "expired", rest));
+            }
+        }
+        for (Map.Entry<Hold, Boolean> hold : holds.entrySet()) {
+            Side held = hold.getKey().held();
+            if (!hold.getValue() && held.asset() != null && held.day() < today(held.asset())) {
+                hold.setValue(true);
+                journal.add(new Line(held.asset(), held.day(), "expired", BigInteger.valueOf(held.amount())));
             }
         }
     }
@@ -117,22 +163,28 @@ final class AssetModel {
     }
 
     BigInteger outstanding(Asset asset) {
+        long held = holds.keySet().stream()
+                .filter(hold -> asset.equals(hold.held().asset()) && !holds.get(hold))
+                .mapToLong(hold -> hold.held().amount())
+                .sum();
         return live.entrySet().stream()
                 .filter(lot -> lot.getKey().asset().equals(asset))
                 .map(Map.Entry::getValue)
-                .reduce(BigInteger.ZERO, BigInteger::add);
+                .reduce(BigInteger.valueOf(held), BigInteger::add);
     }
 
     /** Returns {@link #OK}, or a reason with the position of its operation. After a reason, discard this model. */
     String play(Order order) {
         int sender = order.sender();
         long next = nonces.getOrDefault(sender, 0L);
+        long cost =
+                order.fee() + order.steps().stream().mapToLong(Step::coinsSpent).sum();
         String reason = first(
                 unless(order.rules() >= 2, "unknown-version"),
                 unless(known.contains(sender), "unknown-sender"),
                 unless(order.nonce() >= next, "nonce-too-low"),
                 unless(order.nonce() <= next, "nonce-gap"),
-                unless(order.fee() <= coins.getOrDefault(sender, 0L), "insufficient-funds"));
+                unless(cost <= coins.getOrDefault(sender, 0L), "insufficient-funds"));
         nonces.put(sender, next + 1);
         coins.merge(sender, -order.fee(), Long::sum);
         long definitions = 0;
@@ -145,11 +197,14 @@ final class AssetModel {
                             order.rules() >= 3
                                     || !Set.of("refund", "revoke", "appoint").contains(step.kind()),
                             "unknown-version"),
-                    check(step, sender));
-            if (own.equals(OK)) {
+                    unless(order.rules() >= 4 || step.hold() == null, "unknown-version"),
+                    step.hold() == null ? check(step, sender) : checkHold(step.kind(), step.hold(), sender));
+            if (!own.equals(OK)) {
+                reason = own + " " + i;
+            } else if (step.hold() == null) {
                 change(step, sender);
             } else {
-                reason = own + " " + i;
+                changeHold(step, step.hold());
             }
         }
         return reason;
@@ -194,6 +249,77 @@ final class AssetModel {
         };
     }
 
+    private String checkHold(String kind, Hold hold, int sender) {
+        String open = unless(holds.containsKey(hold), "unknown-hold");
+        String inTime = unless(nowMillis <= hold.deadline(), "deadline-passed");
+        String sides = first(
+                canMove(hold.held(), hold.payer(), hold.payee(), hold.deadline()),
+                canMove(hold.price(), hold.payee(), hold.payer(), hold.deadline()));
+        Asset asset = hold.held().asset();
+        boolean frozePayer = issuers.getOrDefault(asset, NOBODY) == sender && is("frozen", hold.payer(), asset);
+        return switch (kind) {
+            case "hold" ->
+                first(
+                        unless(sender == hold.payer(), "invalid-hold"),
+                        unless(hold.deadline() <= nowMillis + MONTH_MILLIS, "deadline-too-far"),
+                        inTime,
+                        unless(!holds.containsKey(hold), "hold-exists"),
+                        sides,
+                        covers(sender, hold.held()));
+            case "take" ->
+                first(open, unless(sender == hold.payee(), "not-payee"), inTime, sides, covers(sender, hold.price()));
+            default ->
+                first(
+                        open,
+                        unless(sender == hold.payee() || nowMillis > hold.deadline() || frozePayer, "hold-not-late"));
+        };
+    }
+
+    private String canMove(Side side, int from, int to, long deadline) {
+        Asset asset = side.asset();
+        return asset == null
+                ? OK
+                : first(
+                        unless(issuers.containsKey(asset), "unknown-asset"),
+                        unless(dayAt(deadline, asset) <= side.day(), "deadline-too-far"),
+                        unless(asset.transferable(), "not-transferable"),
+                        unfrozen(from, asset),
+                        unfrozen(to, asset),
+                        unless(!asset.membersOnly() || is("member", to, asset), "not-member"));
+    }
+
+    private String covers(int holder, Side side) {
+        BigInteger has = live.getOrDefault(new Pocket(holder, side.asset(), side.day()), BigInteger.ZERO);
+        return unless(side.asset() == null || has.longValueExact() >= side.amount(), "insufficient-lot");
+    }
+
+    private void changeHold(Step step, Hold hold) {
+        if (step.kind().equals("hold")) {
+            holds.put(hold, false);
+            known.add(hold.payee());
+            add(hold.payer(), hold.held(), -hold.held().amount());
+            return;
+        }
+        holds.remove(hold);
+        long taken = step.kind().equals("take") ? step.amount() : 0;
+        long paid = step.kind().equals("take") ? hold.price().amount() : 0;
+        add(hold.payee(), hold.price(), -paid);
+        add(hold.payer(), hold.price(), paid);
+        add(hold.payee(), hold.held(), taken);
+        add(hold.payer(), hold.held(), hold.held().amount() - taken);
+    }
+
+    private void add(int account, Side side, long amount) {
+        if (side.asset() == null) {
+            coins.merge(account, amount, Long::sum);
+            return;
+        }
+        Pocket pocket = new Pocket(account, side.asset(), side.day());
+        Map<Pocket, BigInteger> lots = side.day() < today(side.asset()) ? expired : live;
+        lots.merge(pocket, BigInteger.valueOf(amount), BigInteger::add);
+        lots.remove(pocket, BigInteger.ZERO);
+    }
+
     private String refundable(Step step) {
         return unless(step.amount() <= totals(step.asset(), NEVER).get(1).longValueExact(), "refund-too-large");
     }
@@ -211,8 +337,7 @@ final class AssetModel {
     }
 
     private String covers(int holder, Step step) {
-        BigInteger has = live.getOrDefault(new Pocket(holder, step.asset(), step.day()), BigInteger.ZERO);
-        return unless(has.compareTo(BigInteger.valueOf(step.amount())) >= 0, "insufficient-lot");
+        return covers(holder, new Side(step.asset(), step.day(), step.amount()));
     }
 
     private String receives(Step step) {

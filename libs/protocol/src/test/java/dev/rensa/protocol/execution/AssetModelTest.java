@@ -12,7 +12,9 @@ import dev.rensa.protocol.codec.ByteReader;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.crypto.Signature;
 import dev.rensa.protocol.execution.AssetModel.Asset;
+import dev.rensa.protocol.execution.AssetModel.Hold;
 import dev.rensa.protocol.execution.AssetModel.Order;
+import dev.rensa.protocol.execution.AssetModel.Side;
 import dev.rensa.protocol.execution.AssetModel.Step;
 import dev.rensa.protocol.genesis.Genesis;
 import dev.rensa.protocol.money.Amount;
@@ -24,6 +26,7 @@ import dev.rensa.protocol.state.KnownAccount;
 import dev.rensa.protocol.state.KnownAccountKey;
 import dev.rensa.protocol.state.Lot;
 import dev.rensa.protocol.state.LotKey;
+import dev.rensa.protocol.state.OpenHold;
 import dev.rensa.protocol.state.ReversalSum;
 import dev.rensa.protocol.state.Standing;
 import dev.rensa.protocol.state.StandingKey;
@@ -46,6 +49,9 @@ import dev.rensa.protocol.transaction.AssetOperation.Revoke;
 import dev.rensa.protocol.transaction.AssetOperation.Send;
 import dev.rensa.protocol.transaction.AssetOperation.SetStanding;
 import dev.rensa.protocol.transaction.AssetTransaction;
+import dev.rensa.protocol.transaction.HoldOperation;
+import dev.rensa.protocol.transaction.HoldTerms;
+import dev.rensa.protocol.transaction.Leg;
 import dev.rensa.protocol.transaction.OperationKind;
 import dev.rensa.protocol.verdict.Rejection;
 import java.math.BigInteger;
@@ -66,18 +72,20 @@ import org.junit.jupiter.api.Test;
 /** The state transition and an independent model play the same random transactions. {@code -Dseed=N} repeats a run. */
 class AssetModelTest {
     private static final int LEDGERS = Integer.getInteger("ledgers", 20);
-    private static final int TRANSACTIONS = 300;
+    private static final int TRANSACTIONS = 500;
     private static final List<PublicKey> KEYS = IntStream.rangeClosed(1, RandomOrders.ACCOUNTS)
             .mapToObj(number -> PublicKey.fromHex(("0" + number).repeat(32)))
             .toList();
 
     private final long seed = Long.getLong("seed", System.nanoTime());
     private final RandomOrders orders = new RandomOrders(new Random(seed));
+    private final RandomHolds holds = new RandomHolds(orders);
     private final Set<String> reached = new TreeSet<>();
     private final Map<StateKey, StateEntry> stored = new HashMap<>();
     private final StateReader state = key -> stored.getOrDefault(key, key.absent());
     private AssetModel model = new AssetModel();
     private long nowMillis;
+    private long feesMon;
 
     @Test
     void shouldGiveTheAnswersAndTotalsOfTheModel() {
@@ -88,14 +96,18 @@ class AssetModelTest {
             for (int i = 0; i < TRANSACTIONS; i++) {
                 nowMillis = orders.timeAfter(nowMillis);
                 model.moveTo(nowMillis);
-                Order order = orders.next(model);
+                Order order = i % 5 < 3 ? orders.next(model) : holds.next(model);
                 play(order);
                 order.steps().stream()
-                        .map(Step::asset)
+                        .flatMap(step -> step.hold() == null
+                                ? Stream.of(step.asset())
+                                : Stream.of(step.asset(), step.hold().price().asset()))
                         .distinct()
                         .filter(model.issuers::containsKey)
                         .forEach(this::compareTotals);
             }
+            compareState();
+            releaseAllHolds();
             compareState();
             copyIntoGenesis();
         }
@@ -103,6 +115,7 @@ class AssetModelTest {
         assertThat(reached)
                 .as("seed %d", seed)
                 .containsAll(RandomOrders.KINDS)
+                .containsAll(RandomHolds.KINDS)
                 .contains(
                         "unknown-version",
                         "unknown-sender",
@@ -125,12 +138,20 @@ class AssetModelTest {
                         "day-not-over",
                         "wrong-totals",
                         "not-guardian",
-                        "refund-too-large");
+                        "refund-too-large",
+                        "invalid-hold",
+                        "unknown-hold",
+                        "hold-exists",
+                        "deadline-passed",
+                        "deadline-too-far",
+                        "not-payee",
+                        "hold-not-late");
     }
 
     private void begin() {
         model = new AssetModel();
         stored.clear();
+        feesMon = 0;
         nowMillis = 1_767_225_600_000L;
         for (int account = 0; account < 2; account++) {
             model.fund(account, 20 * AssetModel.COIN);
@@ -158,19 +179,48 @@ class AssetModelTest {
                     .forEach(entry -> stored.compute(entry.stateKey(), (_, _) -> entry.isEmpty() ? null : entry));
             order.steps().forEach(step -> reached.add(step.kind()));
             model = after;
+            feesMon += order.fee();
+            checkCoins();
         }
     }
 
-    /** Issued = redeemed + expired + outstanding, and outstanding is the sum of all lots that have not expired. */
+    /** Every coin is in a balance, in a hold, or was paid as a fee. */
+    private void checkCoins() {
+        long mon = stored.values().stream()
+                .mapToLong(entry -> switch (entry) {
+                    case AccountState account -> account.balance().mon();
+                    case OpenHold hold
+                    when hold.terms().held().isCoins() -> hold.terms().held().amount();
+                    default -> 0;
+                })
+                .sum();
+
+        assertThat(mon + feesMon).as("all coins, seed %d", seed).isEqualTo(40 * AssetModel.COIN);
+    }
+
+    /** No hold locks anything for more than 31 days, whatever has happened to its parties. */
+    private void releaseAllHolds() {
+        nowMillis += AssetModel.MONTH_MILLIS + 1;
+        model.moveTo(nowMillis);
+        for (Hold hold : List.copyOf(model.holds.keySet())) {
+            play(new Order(4, 0, model.nonces.getOrDefault(0, 0L), 0, List.of(new Step("release", hold, 0))));
+        }
+
+        assertThat(model.holds).as("seed %d", seed).isEmpty();
+    }
+
+    /** Issued = redeemed + expired + outstanding, and outstanding is the sum of all lots and holds that have not expired. */
     private void compareTotals(Asset asset) {
         AssetState real = state.asset(definition(asset).id()).orElseThrow();
         AssetTotals totals = AssetCalendar.at(nowMillis, real, state);
         long inLots = stored.values().stream()
-                .mapToLong(entry -> entry instanceof Lot lot
-                                && lot.stateKey().asset().equals(real.id())
-                                && lot.stateKey().lastDay().number() >= model.today(asset)
-                        ? lot.amount()
-                        : 0)
+                .map(entry -> switch (entry) {
+                    case Lot(LotKey key, long amount) -> new Leg(key.asset(), key.lastDay(), amount);
+                    case OpenHold hold -> hold.terms().held();
+                    default -> Leg.NONE;
+                })
+                .filter(leg -> leg.asset().equals(real.id()) && leg.lastDay().number() >= model.today(asset))
+                .mapToLong(Leg::amount)
                 .sum();
 
         assertThat(numbers(totals)).as("seed %d", seed).isEqualTo(model.totals(asset, AssetModel.NEVER));
@@ -217,11 +267,15 @@ class AssetModelTest {
                         model.is("frozen", account, asset)));
             }
         }
+        model.holds.keySet().forEach(hold -> expected.add(OpenHold.of(terms(hold))));
         expected.removeIf(StateEntry::isEmpty);
 
         assertThat(stored.values())
                 .as("seed %d", seed)
-                .filteredOn(entry -> entry instanceof Lot || entry instanceof Standing || entry instanceof AccountState)
+                .filteredOn(entry -> entry instanceof Lot
+                        || entry instanceof Standing
+                        || entry instanceof OpenHold
+                        || entry instanceof AccountState)
                 .containsExactlyInAnyOrderElementsOf(expected);
         model.issuers.keySet().forEach(this::compareTotals);
         model.issuers.keySet().forEach(this::compareReversals);
@@ -238,7 +292,7 @@ class AssetModelTest {
                 .map(entry -> ByteReader.decodeAll(entry.toBytes(), HashedEntry::read))
                 .toList();
 
-        Genesis copy = AssetVectors.genesisAt(nowMillis, 3).withState(List.of(), entries);
+        Genesis copy = AssetVectors.genesisAt(nowMillis, 4).withState(List.of(), entries);
 
         assertThat(copy.entries()).hasSameSizeAs(entries);
     }
@@ -254,7 +308,7 @@ class AssetModelTest {
     }
 
     private static AssetOperation operation(Step step) {
-        AssetId id = definition(step.asset()).id();
+        AssetId id = idOf(step.asset());
         PublicKey holder = KEYS.get(step.holder());
         PublicKey recipient = step.recipient() == AssetModel.NOBODY ? PublicKey.ZERO : KEYS.get(step.recipient());
         Day day = day(step.day());
@@ -274,8 +328,29 @@ class AssetModelTest {
             case REFUND -> new Refund(id, recipient, holder, Reversal.NO_SALE, day, step.amount(), "");
             case REVOKE -> new Revoke(id, holder, Reversal.NO_SALE, day, step.amount(), "");
             case APPOINT -> new Appoint(id, recipient, "");
-            case HOLD, TAKE, RELEASE -> throw new IllegalArgumentException("the model has no holds");
+            case HOLD -> new HoldOperation.Place(terms(step.hold()));
+            case TAKE -> new HoldOperation.Take(terms(step.hold()), step.amount());
+            case RELEASE -> new HoldOperation.Release(terms(step.hold()));
         };
+    }
+
+    private static HoldTerms terms(Hold hold) {
+        return new HoldTerms(
+                KEYS.get(hold.payer()),
+                KEYS.get(hold.payee()),
+                leg(hold.held()),
+                leg(hold.price()),
+                hold.deadline(),
+                0,
+                "");
+    }
+
+    private static Leg leg(Side side) {
+        return new Leg(idOf(side.asset()), day(side.day()), side.amount());
+    }
+
+    private static AssetId idOf(Asset asset) {
+        return asset == null ? AssetId.ZERO : definition(asset).id();
     }
 
     private static AssetDefinition definition(Asset asset) {

@@ -74,7 +74,7 @@ record RandomOrders(Random random) {
         }
         long nonce = model.nonces.getOrDefault(sender, 0L) + (oneIn(20) ? oneOf(List.of(-1, 1)) : 0);
         long fee = isNew || oneIn(10) ? AssetModel.COIN - (oneIn(6) ? 1 : 0) : 0;
-        return new Order(oneIn(25) ? random.nextInt(1, 3) : 3, sender, Math.max(0, nonce), fee, steps);
+        return new Order(oneIn(25) ? random.nextInt(1, 4) : 4, sender, Math.max(0, nonce), fee, steps);
     }
 
     private Step step(String kind, Pocket lot, AssetModel model) {
@@ -120,7 +120,7 @@ record RandomOrders(Random random) {
         return own.isEmpty() ? new Pocket(account(), asset, model.today(asset) - random.nextInt(2)) : oneOf(own);
     }
 
-    private Asset newAsset() {
+    Asset newAsset() {
         return new Asset(
                 random.nextInt(3),
                 oneOf(List.of("POINT", "GIFT", "A1", "B2", "MON", "RNS")),
@@ -131,15 +131,15 @@ record RandomOrders(Random random) {
                 !oneIn(3));
     }
 
-    private int account() {
+    int account() {
         return random.nextInt(ACCOUNTS);
     }
 
-    private boolean oneIn(int times) {
+    boolean oneIn(int times) {
         return random.nextInt(times) == 0;
     }
 
-    private <T> T oneOf(Collection<T> all) {
+    <T> T oneOf(Collection<T> all) {
         return List.copyOf(all).get(random.nextInt(all.size()));
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rensa.protocol.AssetVectors;
+import dev.rensa.protocol.HoldVectors;
 import dev.rensa.protocol.asset.AssetId;
 import dev.rensa.protocol.asset.AssetTotals;
 import dev.rensa.protocol.asset.Day;
@@ -49,6 +50,9 @@ class AssetReceiptTest {
         List<AssetOperation> all = new ArrayList<>();
         for (String name : List.of("all-operations", "reversals")) {
             all.addAll(((AssetTransaction) AssetVectors.receipt(name).transaction()).operations());
+        }
+        for (String name : List.of("hold", "exchange", "release")) {
+            all.addAll(HoldVectors.transaction(name).operations());
         }
 
         assertThat(all).extracting(AssetOperation::kind).contains(OperationKind.values());
