@@ -168,6 +168,10 @@ record AccountCopy(Genesis genesis, List<Allocation> allocations, List<HashedEnt
 
         /** Nonces are not copied. An issuer that has spent its coins could not send without a marker. */
         List<HashedEntry> assetEntries() {
+            if (state.changed().stream().noneMatch(AssetState.class::isInstance)) {
+                // Holds of coins have marked their payees, which matters to nobody in the copy.
+                return List.of();
+            }
             for (StateEntry entry : state.changed()) {
                 if (entry instanceof AssetState asset) {
                     state.put(new KnownAccount(new KnownAccountKey(asset.issuer()), true));
