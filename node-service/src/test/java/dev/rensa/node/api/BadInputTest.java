@@ -85,6 +85,18 @@ class BadInputTest {
     }
 
     @Test
+    void shouldRefuseWrongQuestionsAboutHolds() {
+        expectProblem(get("/holds?after=abc"), 400, "malformed-request").body("detail", containsString("after"));
+        expectProblem(get("/holds?asset=coins"), 400, "malformed-request");
+        expectProblem(get("/holds?payee=nobody"), 400, "invalid-address");
+        expectProblem(get("/holds?asset=POINT&payer=" + TestNetwork.address(0)), 404, "unknown-asset");
+        expectProblem(get("/holds/abc"), 400, "malformed-request");
+        expectProblem(get("/holds/" + "AB".repeat(32)), 404, "not-found");
+        expectProblem(get("/held"), 400, "malformed-request");
+        expectProblem(get("/held?addresses=nobody"), 400, "invalid-address");
+    }
+
+    @Test
     void shouldRefuseAmountsThatAreNone() {
         expectProblem(with("amount", 0), 400, "amount-not-positive");
         expectProblem(with("amount", -5), 400, "amount-not-positive");

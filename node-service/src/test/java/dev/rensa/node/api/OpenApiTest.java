@@ -69,6 +69,7 @@ class OpenApiTest {
                         "/headers",
                         "/mempool",
                         "/peers",
+                        "/holds",
                         "/assets",
                         "/assets/{asset}/shops",
                         "/accounts/{address}/lots");

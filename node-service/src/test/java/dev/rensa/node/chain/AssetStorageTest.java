@@ -29,8 +29,10 @@ import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.genesis.Genesis;
 import dev.rensa.protocol.money.Amount;
+import dev.rensa.protocol.state.AccountKey;
 import dev.rensa.protocol.state.AccountState;
 import dev.rensa.protocol.state.HashedEntry;
+import dev.rensa.protocol.state.HoldKey;
 import dev.rensa.protocol.state.KnownAccount;
 import dev.rensa.protocol.state.KnownAccountKey;
 import dev.rensa.protocol.state.Lot;
@@ -38,9 +40,11 @@ import dev.rensa.protocol.state.LotKey;
 import dev.rensa.protocol.state.StateBucket;
 import dev.rensa.protocol.state.StateEntry;
 import dev.rensa.protocol.state.StateProof;
+import dev.rensa.protocol.transaction.HoldOperation;
 import dev.rensa.protocol.verdict.Rejection;
 import dev.rensa.protocol.verdict.RejectionReason;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -81,6 +85,94 @@ class AssetStorageTest {
                     .invalidate(cafe.chain().head().hash(), new Rejection(RejectionReason.INVALID_SIGNATURE, "undone"));
         }
         assertThat(CafeChain.indexes(storage)).isEmpty();
+    }
+
+    @Test
+    void shouldOpenAndCloseHoldsAgainWhenTheirBlocksAreUndone() {
+        List<Object> atFirst = holdsAndCoins(storage, cafe.withHolds());
+        List<Object> whileOpen = holdsAndCoins(storage, cafe.placeHolds());
+        endHolds();
+        assertThat(holdsAndCoins(storage, cafe)).isNotEqualTo(atFirst).isNotEqualTo(whileOpen);
+
+        undoTo(9);
+        assertThat(holdsAndCoins(storage, cafe)).isEqualTo(whileOpen);
+        undoTo(7);
+        assertThat(holdsAndCoins(storage, cafe)).isEqualTo(atFirst);
+    }
+
+    @Test
+    void shouldEndHoldsThatItKnowsOnlyFromACheckpoint() {
+        cafe.withHolds().placeHolds().growTo(17);
+        InMemoryStorage disk = new InMemoryStorage();
+        CafeChain joined = new CafeChain(disk)
+                .takeHeaders(cafe)
+                .download(cafe.chain().committedStates().getFirst().state());
+        joined.chain().installer().install();
+
+        joined.follow(cafe);
+
+        assertThat(joined.chain().baseHeight()).isEqualTo(12);
+        assertThat(holdsAndCoins(disk, joined)).isEqualTo(holdsAndCoins(storage, cafe));
+        assertThat(audit(disk).lots()).isEqualTo(3);
+        endHolds();
+        assertThat(holdsAndCoins(disk, joined.follow(cafe))).isEqualTo(holdsAndCoins(storage, cafe));
+    }
+
+    @Test
+    void shouldEndHoldsWhoseBlocksArePruned() {
+        Chain chain = cafe.withHolds().placeHolds().growTo(150).chain();
+        chain.history().giveUpBefore(Long.MAX_VALUE, Long.MAX_VALUE);
+        while (chain.history().step()) {
+            // Some blocks a step.
+        }
+        assertThat(chain.canonicalHash(9).flatMap(chain::block)).isEmpty();
+        assertThat(chain.atHead(state -> state.hold(CafeChain.OFFER.id())).orElseThrow())
+                .contains(CafeChain.OFFER);
+
+        endHolds();
+
+        assertThat(chain.account(CafeChain.HANAKO.publicKey()).balance()).isEqualTo(Amount.ofMon(300));
+    }
+
+    @Test
+    void shouldFailTheAuditIfTheIndexLacksAHold() {
+        cafe.withHolds().placeHolds();
+        assertThat(audit(storage).lots()).isEqualTo(3);
+        StorageBatch damage = new StorageBatch();
+        AssetIndex.stage(List.of(new HoldKey(CafeChain.OFFER).absent()), damage);
+
+        storage.commit(damage);
+
+        assertThatThrownBy(() -> audit(storage)).isInstanceOf(StorageException.class);
+    }
+
+    private void endHolds() {
+        cafe.send(CafeChain.HANAKO, new HoldOperation.Take(CafeChain.OFFER, 300))
+                .at(CafeChain.RESERVATION.deadlineMillis() + 1)
+                .send(ISSUER, new HoldOperation.Release(CafeChain.RESERVATION));
+    }
+
+    private void undoTo(long height) {
+        cafe.chain()
+                .invalidate(
+                        cafe.chain().canonicalHash(height + 1).orElseThrow(),
+                        new Rejection(RejectionReason.INVALID_SIGNATURE, "undone"));
+    }
+
+    /** The entries and the index rows that holds change. */
+    private static List<Object> holdsAndCoins(ChainStorage disk, CafeChain node) {
+        List<Object> all = new ArrayList<>(node.chain()
+                .entries(List.of(
+                        new HoldKey(CafeChain.OFFER),
+                        new HoldKey(CafeChain.RESERVATION),
+                        new AccountKey(ISSUER.publicKey()),
+                        new AccountKey(CafeChain.HANAKO.publicKey()))));
+        disk.scan(
+                AssetIndex.COLUMN,
+                AssetIndex.firstKey(),
+                AssetIndex.endOfCopies(),
+                (key, value) -> all.add(Arrays.toString(key) + Arrays.toString(value)));
+        return all;
     }
 
     @Test
@@ -167,6 +259,7 @@ class AssetStorageTest {
 
     @Test
     void shouldSendEveryKindOfEntryInAChunk() {
+        cafe.withHolds().placeHolds();
         Set<Class<?>> kinds = new HashSet<>();
         storage.scan(Column.ACCOUNTS, new byte[0], null, (key, value) -> {
             StateEntry entry = StoredEntries.decode(key, value);
@@ -177,7 +270,7 @@ class AssetStorageTest {
             assertThat(MessageCodec.decode(MessageCodec.encode(chunk))).isEqualTo(chunk);
             kinds.add(entry.getClass());
         });
-        assertThat(kinds).hasSize(7);
+        assertThat(kinds).hasSize(8);
     }
 
     @Test

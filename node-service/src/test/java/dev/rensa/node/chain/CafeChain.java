@@ -34,6 +34,9 @@ import dev.rensa.protocol.state.BucketRoots;
 import dev.rensa.protocol.state.HashedEntry;
 import dev.rensa.protocol.transaction.AssetBody;
 import dev.rensa.protocol.transaction.AssetOperation;
+import dev.rensa.protocol.transaction.HoldOperation;
+import dev.rensa.protocol.transaction.HoldTerms;
+import dev.rensa.protocol.transaction.Leg;
 import dev.rensa.protocol.transaction.OperationKind;
 import dev.rensa.protocol.transaction.Transaction;
 import java.time.Instant;
@@ -62,6 +65,22 @@ public final class CafeChain {
 
     public static final Genesis GENESIS =
             genesis(Instant.parse("2026-01-01T00:00:00Z").toEpochMilli(), List.of());
+
+    private static final long DEADLINE = Instant.parse("2026-02-10T00:00:00Z").toEpochMilli();
+
+    /** Hanako reserves points for the shop. */
+    static final HoldTerms RESERVATION = new HoldTerms(
+            HANAKO.publicKey(), SHOP, new Leg(POINT.id(), day("2026-06-30"), 100), Leg.NONE, DEADLINE, 0, "");
+
+    /** The issuer offers coins for Hanako's yen. */
+    static final HoldTerms OFFER = new HoldTerms(
+            ISSUER.publicKey(),
+            HANAKO.publicKey(),
+            Leg.ofCoins(300),
+            new Leg(YEN.id(), Day.NEVER, 50),
+            DEADLINE,
+            0,
+            "");
 
     private final Chain chain;
     private final VotingConsensus consensus;
@@ -154,6 +173,19 @@ public final class CafeChain {
                         new AssetOperation.Revoke(POINT.id(), HANAKO.publicKey(), transactionIn(2), june, 30, ""));
         return at("2026-03-06T03:00:00Z")
                 .send(ISSUER, refund(KIOSK, june, 7), new AssetOperation.Appoint(POINT.id(), KIOSK, ""));
+    }
+
+    /** Adds a block of rules 3, so that the next one can switch to rules 4. */
+    public CafeChain withHolds() {
+        rules = RulesVersion.REFUNDS;
+        send(ISSUER);
+        rules = RulesVersion.HOLDS;
+        return this;
+    }
+
+    /** Adds two blocks after {@link #withHolds}, with {@link #RESERVATION} and {@link #OFFER}. */
+    public CafeChain placeHolds() {
+        return send(HANAKO, new HoldOperation.Place(RESERVATION)).send(ISSUER, new HoldOperation.Place(OFFER));
     }
 
     private AssetOperation refund(PublicKey shop, Day lastDay, long amount) {

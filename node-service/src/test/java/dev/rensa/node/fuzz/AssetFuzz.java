@@ -1,10 +1,17 @@
 package dev.rensa.node.fuzz;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.rensa.protocol.asset.AssetDefinition;
 import dev.rensa.protocol.codec.ByteReader;
+import dev.rensa.protocol.execution.Reservation;
 import dev.rensa.protocol.receipt.Receipt;
+import dev.rensa.protocol.state.HoldKey;
+import dev.rensa.protocol.state.OpenHold;
 import dev.rensa.protocol.state.StateEntry;
 import dev.rensa.protocol.transaction.AssetTransaction;
+import dev.rensa.protocol.transaction.HoldOperation;
+import dev.rensa.protocol.transaction.HoldTerms;
 import dev.rensa.protocol.transaction.Transaction;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,7 +29,9 @@ public final class AssetFuzz {
 
     /** A transaction keeps its bytes, so only its body shows what was read. */
     private static byte[] encodeAgain(Transaction transaction) {
-        return transaction instanceof AssetTransaction assets
+        // A mempool adds up the coins of holds before it knows that these exist.
+        assertThat(Reservation.NONE.with(transaction).debits()).isEqualTo(transaction.cost());
+        return transaction instanceof AssetTransaction assets && assets.joint().isEmpty()
                 ? assets.body().withSignature(assets.signature()).toBytes()
                 : transaction.toBytes();
     }
@@ -37,6 +46,14 @@ public final class AssetFuzz {
         for (StateEntry entry : AssetSamples.genesis("reversal-genesis").entries()) {
             seeds.add(entry.toBytes());
             seeds.add(entry.stateKey().absent().toBytes());
+        }
+        for (String name : List.of("partial-take", "points-offer", "release", "several")) {
+            AssetTransaction transaction =
+                    (AssetTransaction) AssetSamples.receipt("../holds/" + name).transaction();
+            HoldTerms terms = ((HoldOperation) transaction.operations().getFirst()).terms();
+            seeds.add(transaction.toBytes());
+            seeds.add(OpenHold.of(terms).toBytes());
+            seeds.add(new HoldKey(terms).absent().toBytes());
         }
         return seeds;
     }

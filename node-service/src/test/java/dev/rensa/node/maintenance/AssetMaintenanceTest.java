@@ -17,7 +17,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Backup, restore and the check of a store, on a ledger with assets. */
+/** Backup, restore and the check of a store, on a ledger with assets and open holds. */
 class AssetMaintenanceTest {
 
     private static final InstantSource LATER = InstantSource.fixed(Instant.parse("2026-03-01T00:00:00Z"));
@@ -26,7 +26,7 @@ class AssetMaintenanceTest {
     private Path directory;
 
     private final InMemoryStorage original = new InMemoryStorage();
-    private final CafeChain cafe = new CafeChain(original).story().growTo(9);
+    private final CafeChain cafe = new CafeChain(original).story().withHolds().placeHolds();
     private final ByteArrayOutputStream said = new ByteArrayOutputStream();
     private final ProgressBar progress =
             new ProgressBar(new PrintStream(said, true, StandardCharsets.UTF_8), false, () -> 0);

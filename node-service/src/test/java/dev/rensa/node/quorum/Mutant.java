@@ -12,9 +12,9 @@ import java.util.stream.Collectors;
 import javax.tools.ToolProvider;
 
 /**
- * A change of one place in the node's source, which a test must notice.
+ * A change of one place in the source of node or protocol, which a test must notice.
  *
- * @param type the class, below {@code dev.rensa.node}
+ * @param type the class, below {@code dev.rensa.node}, or below {@code dev.rensa} if it begins with {@code protocol}
  * @param code what is replaced. Spaces do not matter
  * @param message what the failing test must say, or nothing
  */
@@ -30,8 +30,14 @@ public record Mutant(String type, String code, String replacement, String messag
                 parts.size() > 3 ? parts.get(3).strip() : "");
     }
 
+    public boolean isOfProtocol() {
+        return type.startsWith("protocol.");
+    }
+
     private Path file() {
-        return Path.of("src/main/java/dev/rensa/node", type.replace('.', '/') + ".java");
+        return Path.of(
+                isOfProtocol() ? "../libs/protocol/src/main/java/dev/rensa" : "src/main/java/dev/rensa/node",
+                type.replace('.', '/') + ".java");
     }
 
     private Matcher find() throws IOException {

@@ -14,7 +14,11 @@ public class MutantLoader extends ClassLoader {
     private final Predicate<String> isLoadedAgain;
 
     public MutantLoader(Path mutated, Predicate<String> isLoadedAgain) {
-        super(MutantLoader.class.getClassLoader());
+        this(mutated, isLoadedAgain, MutantLoader.class.getClassLoader());
+    }
+
+    public MutantLoader(Path mutated, Predicate<String> isLoadedAgain, ClassLoader parent) {
+        super(parent);
         this.mutated = mutated;
         this.isLoadedAgain = isLoadedAgain;
     }

@@ -2,6 +2,7 @@ package dev.rensa.node.setup;
 
 import com.sun.net.httpserver.HttpServer;
 import dev.rensa.node.chain.BusyNode;
+import dev.rensa.node.chain.Chain;
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.codec.ByteWriter;
 import dev.rensa.protocol.genesis.Genesis;
@@ -18,15 +19,17 @@ final class ServedChain {
     private ServedChain() {}
 
     static HttpServer serve(BusyNode busy) throws IOException {
-        long height = busy.chain().head().height();
+        return serve(busy.chain());
+    }
+
+    static HttpServer serve(Chain chain) throws IOException {
+        long height = chain.head().height();
         ByteWriter blocks = new ByteWriter(1 << 16);
         for (long h = 1; h <= height; h++) {
-            Block block = busy.chain()
-                    .block(busy.chain().canonicalHash(h).orElseThrow())
-                    .orElseThrow();
+            Block block = chain.block(chain.canonicalHash(h).orElseThrow()).orElseThrow();
             blocks.writeBytes(block.toBytes());
         }
-        return serve(busy.chain().genesis(), height, blocks.toBytes());
+        return serve(chain.genesis(), height, blocks.toBytes());
     }
 
     static HttpServer serve(Genesis genesis, long height, byte[] blocks) throws IOException {

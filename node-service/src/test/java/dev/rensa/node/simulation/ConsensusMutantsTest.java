@@ -10,6 +10,8 @@ import dev.rensa.node.quorum.VotingSearchTest;
 import dev.rensa.node.quorum.finality.BaseProofTest;
 import java.io.IOException;
 import java.lang.reflect.Method;
+import java.net.URL;
+import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -32,9 +34,16 @@ class ConsensusMutantsTest {
     private static final String HOME = "dev.rensa.node.";
 
     /** Shows that the tests do not fail for any recompiled class. */
-    private static final String HARMLESS = "quorum.Validator | isHalted = true; | isHalted |= true;";
+    private static final List<String> HARMLESS = List.of(
+            "quorum.Validator | isHalted = true; | isHalted |= true;",
+            "protocol.execution.HoldRules | this.sender = sender; | this.sender = (sender);");
 
-    /** Each mutant has a test here that is not random, so it is caught in every run or in none. */
+    /** It must catch the mutants of the protocol. It is random, so it plays more ledgers than usual. */
+    private static final String MODEL = "dev.rensa.protocol.execution.AssetModelTest";
+
+    private static final int MODEL_LEDGERS = 150;
+
+    /** Each mutant of the node has a test here that is not random, so it is caught in every run or in none. */
     private static final List<Class<?>> TESTS = List.of(
             BaseProofTest.class,
             VotingRulesTest.class,
@@ -82,16 +91,38 @@ class ConsensusMutantsTest {
         if (System.getProperty("mutants") == null) {
             return Stream.empty();
         }
-        return Stream.concat(Stream.of(HARMLESS), lines().stream())
+        List<String> lines = lines();
+        Stream<String> controls = HARMLESS.stream()
+                .filter(control -> lines.stream()
+                        .anyMatch(line -> Mutant.of(line).isOfProtocol()
+                                == Mutant.of(control).isOfProtocol()));
+        return Stream.concat(controls, lines.stream())
                 .map(line -> DynamicTest.dynamicTest(line, () -> {
                     Path mutated = Files.createTempDirectory(directory, "mutant");
                     Mutant mutant = Mutant.of(line);
                     mutant.compile(mutated);
-                    ClassLoader loader = new MutantLoader(mutated, name -> name.startsWith(HOME));
-                    assertThat(mutant.message().isEmpty() ? failsWith(loader) : failsASeed(loader, mutant.message()))
+                    assertThat(mutant.isOfProtocol() ? failsTheModel(mutated) : failsTheNode(mutant, mutated))
                             .as("a test notices %s", line)
-                            .isEqualTo(!line.equals(HARMLESS));
+                            .isEqualTo(!HARMLESS.contains(line));
                 }));
+    }
+
+    private static boolean failsTheNode(Mutant mutant, Path mutated) throws ReflectiveOperationException {
+        ClassLoader loader = new MutantLoader(mutated, name -> name.startsWith(HOME));
+        return mutant.message().isEmpty()
+                ? failsWith(loader, TESTS.stream().map(Class::getName).toList())
+                : failsASeed(loader, mutant.message());
+    }
+
+    private static boolean failsTheModel(Path mutated) throws IOException, ClassNotFoundException {
+        URL[] tests = {Path.of("../libs/protocol/target/test-classes").toUri().toURL()};
+        System.setProperty("ledgers", Integer.toString(MODEL_LEDGERS));
+        try (URLClassLoader all = new URLClassLoader(tests, Mutant.class.getClassLoader())) {
+            return failsWith(
+                    new MutantLoader(mutated, name -> name.startsWith("dev.rensa.protocol."), all), List.of(MODEL));
+        } finally {
+            System.clearProperty("ledgers");
+        }
     }
 
     /** The message is that of a check of {@link BusyNetwork}. */
@@ -105,19 +136,19 @@ class ConsensusMutantsTest {
         return false;
     }
 
-    private static boolean failsWith(ClassLoader loader) throws ClassNotFoundException {
+    private static boolean failsWith(ClassLoader loader, List<String> tests) throws ClassNotFoundException {
         LauncherConfig plain = LauncherConfig.builder()
                 .enableLauncherSessionListenerAutoRegistration(false)
                 .enableLauncherDiscoveryListenerAutoRegistration(false)
                 .enableTestExecutionListenerAutoRegistration(false)
                 .enablePostDiscoveryFilterAutoRegistration(false)
                 .build();
-        for (Class<?> test : TESTS) {
+        for (String test : tests) {
             SummaryGeneratingListener listener = new SummaryGeneratingListener();
             LauncherFactory.create(plain)
                     .execute(
                             LauncherDiscoveryRequestBuilder.request()
-                                    .selectors(DiscoverySelectors.selectClass(loader.loadClass(test.getName())))
+                                    .selectors(DiscoverySelectors.selectClass(loader.loadClass(test)))
                                     .enableImplicitConfigurationParameters(false)
                                     .build(),
                             listener);

@@ -3,11 +3,13 @@ package dev.rensa.node.simulation;
 import dev.rensa.node.chain.block.ChainChange;
 import dev.rensa.node.peer.message.Message;
 import dev.rensa.node.peer.message.PeerAddress;
+import dev.rensa.protocol.asset.AssetId;
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.crypto.TransactionId;
 import dev.rensa.protocol.money.Amount;
+import dev.rensa.protocol.transaction.Leg;
 import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.protocol.verdict.RejectionReason;
 import dev.rensa.protocol.work.Work;
@@ -152,7 +154,9 @@ final class Observer {
     /** No coin or point is made or lost. */
     private void checkSupply(SimulatedNode node) {
         PointsTraffic.checkTotals(node);
-        Amount sum = Amount.ZERO;
+        Amount sum = Amount.ofMon(HoldTraffic.held(node.chain(), AssetId.ZERO)
+                .mapToLong(Leg::amount)
+                .sum());
         for (PublicKey key : Money.everyone(world.nodes().size())) {
             sum = sum.plus(node.chain().account(key).balance());
         }

@@ -17,7 +17,7 @@ import dev.rensa.protocol.execution.AssetCalendar;
 import dev.rensa.protocol.genesis.Genesis;
 import dev.rensa.protocol.money.Amount;
 import dev.rensa.protocol.state.AssetKey;
-import dev.rensa.protocol.state.Lot;
+import dev.rensa.protocol.state.HoldKey;
 import dev.rensa.protocol.state.LotKey;
 import dev.rensa.protocol.state.ReversalKey;
 import dev.rensa.protocol.state.StandingKey;
@@ -26,6 +26,7 @@ import dev.rensa.protocol.state.StateKey;
 import dev.rensa.protocol.transaction.AssetBody;
 import dev.rensa.protocol.transaction.AssetOperation;
 import dev.rensa.protocol.transaction.AssetTransaction;
+import dev.rensa.protocol.transaction.Leg;
 import dev.rensa.protocol.transaction.OperationKind;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,14 +37,14 @@ import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
-/** An asset that is issued, sent and redeemed, while its issuer freezes the payers. Its first day ends during a run. */
+/** An asset that is issued, sent, held and redeemed, while its issuer freezes the payers. Its first day ends during a run. */
 final class PointsTraffic {
 
     /** In this offset, midnight is 40 s after the start of a world. */
     private static final int OFFSET_MINUTES = 106;
 
     private static final PrivateKey ISSUER = Money.account(1);
-    private static final List<PrivateKey> HOLDERS = List.of(Money.account(2), Money.account(3), Money.account(4));
+    static final List<PrivateKey> HOLDERS = List.of(Money.account(2), Money.account(3), Money.account(4));
     private static final AssetDefinition POINT = new AssetDefinition(
             ISSUER.publicKey(),
             "POINT",
@@ -52,9 +53,9 @@ final class PointsTraffic {
             OFFSET_MINUTES,
             0,
             Set.of(AssetFlag.TRANSFERABLE, AssetFlag.CONTROLLABLE));
-    private static final AssetId ID = POINT.id();
+    static final AssetId ID = POINT.id();
     private static final Day FIRST_DAY = POINT.dayAt(Money.START_MILLIS);
-    private static final List<Day> LAST_DAYS = List.of(FIRST_DAY, new Day(FIRST_DAY.number() + 1), Day.NEVER);
+    static final List<Day> LAST_DAYS = List.of(FIRST_DAY, new Day(FIRST_DAY.number() + 1), Day.NEVER);
 
     private static final TransactionId SALE = TransactionId.fromHex("5a".repeat(32));
 
@@ -83,6 +84,9 @@ final class PointsTraffic {
         submit(node, payer, Amount.ofMon(10), List.of(payment(), payment()));
         if (other.isUp()) {
             submit(other, ISSUER, Amount.ofMon(random.nextLong(10, 20)), List.of(order(other, payer.publicKey())));
+        }
+        if (node.isUp() && node.rules() >= RulesVersion.HOLDS) {
+            new HoldTraffic(this, random).act(node, other);
         }
     }
 
@@ -115,26 +119,30 @@ final class PointsTraffic {
         };
     }
 
-    private void submit(SimulatedNode node, PrivateKey sender, Amount fee, List<AssetOperation> operations) {
+    void submit(SimulatedNode node, PrivateKey sender, Amount fee, List<AssetOperation> operations) {
         BlockHash network = node.chain().networkHash();
         AssetBody body = AssetBody.of(
                 Genesis.networkId(network), sender.publicKey(), node.nextNonceOf(sender.publicKey()), operations);
         world.submit(node, body.withFee(fee).sign(sender, network, new byte[32]));
     }
 
-    private <T> T any(List<T> list) {
+    <T> T any(List<T> list) {
         return list.get(random.nextInt(list.size()));
     }
 
-    /** What is issued is redeemed, expired or outstanding, and the lots say the same. */
+    /** What is issued is redeemed, expired or outstanding, and the lots and holds say the same. */
     static void checkTotals(SimulatedNode node) {
         Chain chain = node.chain();
         chain.asset(ID).ifPresent(asset -> {
             long timeMillis = chain.head().header().timestampMillis();
-            Map<Boolean, Long> byExpiry = lots().map(chain::lot)
+            Map<Boolean, Long> byExpiry = Stream.concat(
+                            lots().map(chain::lot)
+                                    .filter(lot -> !lot.isEmpty())
+                                    .map(lot -> new Leg(ID, lot.stateKey().lastDay(), lot.amount())),
+                            HoldTraffic.held(chain, ID))
                     .collect(Collectors.partitioningBy(
-                            lot -> lot.stateKey().lastDay().isBefore(POINT.dayAt(timeMillis)),
-                            Collectors.summingLong(Lot::amount)));
+                            leg -> leg.lastDay().isBefore(POINT.dayAt(timeMillis)),
+                            Collectors.summingLong(Leg::amount)));
             assertThat(totals(chain))
                     .as("the totals of %s", node)
                     .isEqualTo(new AssetTotals(
@@ -155,6 +163,7 @@ final class PointsTraffic {
         List<StateKey> keys = new ArrayList<>(List.of(new AssetKey(ID), ReversalKey.total(ID)));
         lots().forEach(keys::add);
         HOLDERS.forEach(holder -> keys.add(new StandingKey(holder.publicKey(), ID)));
+        HoldTraffic.open(chain).forEach(terms -> keys.add(new HoldKey(terms)));
         return chain.entries(keys);
     }
 

@@ -82,6 +82,19 @@ class QuorumFaultsSimulationTest {
     }
 
     @Test
+    void shouldKeepAllCoinsAndPointsWhileTakesRaceReleasesAndDeadlines() {
+        World world = World.ofValidators(1, 4, RulesVersion.HOLDS);
+        world.network().mesh().start();
+        world.addNodes(4).nodes().forEach(node -> node.setClock(25_000));
+        world.payPointsEvery(700).runFor(25_000);
+        world.settle();
+
+        world.checkEverything();
+        assertThat(PointsTraffic.included(world.nodes().getFirst().chain()))
+                .contains(OperationKind.HOLD, OperationKind.TAKE, OperationKind.RELEASE);
+    }
+
+    @Test
     void shouldGoOnAfterAllValidatorsCrashAtTheSameWrite() {
         for (int validators : List.of(1, 4)) {
             Seeds.playValidators(validators, (world, random) -> {

@@ -6,6 +6,7 @@ import dev.rensa.node.chain.Chain;
 import dev.rensa.node.snapshot.SnapshotProgress.State;
 import dev.rensa.protocol.block.RulesVersion;
 import dev.rensa.protocol.state.Lot;
+import dev.rensa.protocol.state.OpenHold;
 import dev.rensa.protocol.state.ReversalSum;
 import java.util.List;
 import java.util.Random;
@@ -65,6 +66,7 @@ class SnapshotSimulationTest {
 
         assertThat(joiner.chain().baseHeight()).isGreaterThan(lastPoints);
         assertThat(PointsTraffic.entries(joiner.chain()))
+                .anyMatch(entry -> entry instanceof OpenHold && !entry.isEmpty())
                 .anyMatch(entry -> entry instanceof ReversalSum && !entry.isEmpty())
                 .isEqualTo(PointsTraffic.entries(source));
         assertThat(PointsTraffic.indexed(joiner.chain()))
