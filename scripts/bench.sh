@@ -6,7 +6,7 @@ bench_help() {
 Usage: ./rensa bench [PART…] [options]
        ./rensa bench jmh [options of JMH]      single steps, such as decoding a block
 
-Measures the named parts, by default all but soak, history, backup, up and links.
+Measures the named parts, by default all but soak, history, backup, up, links, exchange and holds.
 docs/reference/benchmarks.md has the figures.
 "bench wallet books", "bench wallet,books" and "bench ik" are the same. Letters that look like a word need commas.
 
@@ -32,13 +32,15 @@ docs/reference/benchmarks.md has the figures.
   t  sales         many tills that spend and earn points, in turn with the last release
   u  up            ./rensa up and status, in turn with the last release
   v  links         four validators at a distance, with narrow, missing and dead links
+  w  exchange      exchanges through the wallet, in turn with ordinary payments
+  x  holds         a block and an account's list with many open holds
 
 Options, with the parts that they apply to:
   --quick               small sizes, some minutes for everything
   --networks N,N        a: numbers of nodes; 4q runs part q on 4 validators (default 3,1,4q)
-  --seconds N           a, d, g, h, l, t: measured time, after a warm-up (default 60); o: 7200; q: 8; v: 15
+  --seconds N           a, d, g, h, l, t, w: measured time, after a warm-up (default 60); o: 7200; q: 8; v: 15
   --transfers N         b, g: transfers of the chain (default 1000000)
-  --accounts N          b, g: accounts of the chain (default 100000)
+  --accounts N          b, g: accounts of the chain (default 100000); x: open holds
   --peers N             b: catch up from 1 to N peers (default 3)
   --peers               f, q, v: also measure anvil, bitcoind and cometbft, if on the PATH; without parts, f and q run
   --nodes N,N           c: numbers of nodes (default 3,10,50)

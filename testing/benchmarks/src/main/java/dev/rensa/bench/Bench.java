@@ -3,6 +3,7 @@ package dev.rensa.bench;
 import dev.rensa.bench.age.AgeBench;
 import dev.rensa.bench.age.BlockBytes;
 import dev.rensa.bench.asset.AssetBench;
+import dev.rensa.bench.asset.OpenHoldsBench;
 import dev.rensa.bench.backup.BackupBench;
 import dev.rensa.bench.books.BooksBench;
 import dev.rensa.bench.comparison.Comparison;
@@ -17,6 +18,7 @@ import dev.rensa.bench.finality.LinksBench;
 import dev.rensa.bench.load.Wrk;
 import dev.rensa.bench.propagation.PropagationBench;
 import dev.rensa.bench.report.Report;
+import dev.rensa.bench.sales.ExchangeBench;
 import dev.rensa.bench.sales.SalesBench;
 import dev.rensa.bench.soak.SoakBench;
 import dev.rensa.bench.start.StartBench;
@@ -152,6 +154,8 @@ public final class Bench {
                         options.sales().checkout().orElse(Path.of("")),
                         options.sales().release());
             case 'v' -> links(report, run, options);
+            case 'w' -> ExchangeBench.run(report, run, Duration.ofSeconds(options.seconds()));
+            case 'x' -> OpenHoldsBench.run(report, run, options.accounts());
             default -> throw new IllegalArgumentException("there is no part " + part);
         }
         ChainFiles.delete(run);

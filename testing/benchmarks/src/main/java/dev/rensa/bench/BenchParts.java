@@ -32,7 +32,9 @@ final class BenchParts {
             "backup",
             "sales",
             "up",
-            "links");
+            "links",
+            "exchange",
+            "holds");
 
     private BenchParts() {}
 
@@ -48,7 +50,7 @@ final class BenchParts {
         if (NAMES.contains(word)) {
             return Character.toString('a' + NAMES.indexOf(word));
         }
-        if (!word.matches("[a-v]+")) {
+        if (!word.matches("[a-x]+")) {
             throw new IllegalArgumentException("bench has no part '" + word + "'.");
         }
         if (mayBeMisspelt(word)) {

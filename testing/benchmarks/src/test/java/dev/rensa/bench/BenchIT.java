@@ -51,6 +51,12 @@ class BenchIT {
     }
 
     @Test
+    void shouldMeasureExchangesAndOpenHolds() throws IOException {
+        assertThat(bench("exchange holds"))
+                .contains("| w | exchanges against payments |", "| x | a block with 10,000 open holds against 1,000 |");
+    }
+
+    @Test
     void shouldMeasureSales() throws IOException {
         // This checkout stands in for the release.
         assertThat(bench("sales --databases sqlite --rows main,blocks --against ."))

@@ -1,5 +1,6 @@
 package dev.rensa.bench.asset;
 
+import dev.rensa.node.api.asset.HoldAnswers;
 import dev.rensa.node.chain.Chain;
 import dev.rensa.node.chain.Consensus;
 import dev.rensa.node.chain.block.BlockOutcome;
@@ -8,6 +9,7 @@ import dev.rensa.node.chain.state.BackgroundWork;
 import dev.rensa.node.quorum.finality.QuorumAudit;
 import dev.rensa.node.quorum.finality.VotingConsensus;
 import dev.rensa.node.store.RocksStorage;
+import dev.rensa.protocol.api.hold.HoldsPage;
 import dev.rensa.protocol.asset.AssetDefinition;
 import dev.rensa.protocol.asset.AssetId;
 import dev.rensa.protocol.asset.Day;
@@ -46,6 +48,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A node's ledger in which every holder has three lots, opened in this process. Blocks pass the real rules, but nobody
@@ -103,6 +107,7 @@ final class HolderLedger implements AutoCloseable {
     private final Chain chain;
     private final int holders;
     private int nextHolder;
+    private int rules = RulesVersion.ASSETS;
 
     private HolderLedger(Path folder, int holders, Function<RocksStorage, Consensus> consensusOf) {
         // Not synced: the store is created again if a crash damages it.
@@ -128,6 +133,36 @@ final class HolderLedger implements AutoCloseable {
     /** Opens a ledger without its certificates, so that blocks can be undone. */
     static HolderLedger forTrials(Path folder, int holders) {
         return new HolderLedger(folder, holders, _ -> QuorumAudit.CHECKED);
+    }
+
+    /** Opens such a ledger without holders. Its blocks have the rules of holds. */
+    static HolderLedger forHolds(Path folder) {
+        HolderLedger ledger = forTrials(folder, 0);
+        if (ledger.chain.head().height() == 0) {
+            // A block raises the version by one at most.
+            ledger.rules = RulesVersion.REFUNDS;
+            ledger.connect(ledger.block(List.of(), GENESIS.timestampMillis()));
+        }
+        ledger.rules = RulesVersion.HOLDS;
+        return ledger;
+    }
+
+    /** The sender's next transactions, one for each operation. */
+    List<Transaction> oneEach(PublicKey sender, Stream<AssetOperation> operations) {
+        long nonce = chain.account(sender).nextNonce();
+        List<Transaction> transactions = new ArrayList<>();
+        for (AssetOperation operation : operations.toList()) {
+            transactions.add(AssetBody.of(NETWORK_ID, sender, nonce++, List.of(operation))
+                    .withSignature(NO_SIGNATURE));
+        }
+        return transactions;
+    }
+
+    /** The first page of a list, as the node's API builds it. */
+    HoldsPage holds(@Nullable PublicKey payer, @Nullable PublicKey payee, int limit) {
+        return chain.atHead(state ->
+                        new HoldAnswers(state, GENESIS.addressPrefix(), 0).page(payer, payee, null, null, limit))
+                .orElseThrow();
     }
 
     /** Each block of redemptions has one for each shop. */
@@ -171,10 +206,10 @@ final class HolderLedger implements AutoCloseable {
         return block(transactions, timeMillis);
     }
 
-    private Block block(List<Transaction> transactions, long timeMillis) {
+    Block block(List<Transaction> transactions, long timeMillis) {
         HeaderTemplate template = chain.template(timeMillis);
         BlockHeader header = new BlockHeader(
-                RulesVersion.ASSETS,
+                rules,
                 template.height(),
                 template.parent(),
                 Block.transactionsRoot(transactions),

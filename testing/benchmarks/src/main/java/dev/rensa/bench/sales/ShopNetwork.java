@@ -27,7 +27,7 @@ final class ShopNetwork implements AutoCloseable {
 
     static final int VALIDATORS = 4;
 
-    private static final Map<String, String> SETTINGS = Map.ofEntries(
+    static final Map<String, String> SETTINGS = Map.ofEntries(
             Map.entry(LocalWallet.ADMIN_KEY_SETTING, Shops.ADMIN),
             Map.entry("rensa.wallet.passphrase", "the passphrase of this benchmark"),
             Map.entry("rensa.wallet.access.requests-per-second", "1000000"));
