@@ -97,9 +97,10 @@ class ManualIT {
             pages.append(Tutorial.read(page).text());
         }
         pages.append(STANDSTILL).append(Tutorial.read("operate/standstills.md").text());
+        String library = Tutorial.read("build/client.md").text();
         Files.writeString(
                 work.resolve("Pay.java"),
-                JAVA.matcher(pages).results().findFirst().orElseThrow().group(1));
+                JAVA.matcher(library).results().findFirst().orElseThrow().group(1));
         leaveTheEndOfADay();
 
         play(pages.toString(), false);
