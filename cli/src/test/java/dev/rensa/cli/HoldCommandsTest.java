@@ -26,7 +26,7 @@ class HoldCommandsTest {
             "[{'kind':'take','asset':'00','hold':" + HOLD + ",'taken':{'amount':240000000}}]";
     private static final String PAYMENT =
             "{'id':'p1','state':'final','fee':0,'height':7,'createdAtMillis':1,'operations':" + TAKE + "}";
-    private static final String POST_TAKE = "POST /wallets/h/holds/" + ID + "/take";
+    private static final String POST_ACCEPT = "POST /wallets/h/holds/" + ID + "/accept";
 
     private final ScriptedWallet wallet = new ScriptedWallet()
             .on("GET /status", "{'network':{'coinSymbol':'RNS'},'rules':4,'ledgerTimeMillis':1781524800001}")
@@ -70,13 +70,13 @@ class HoldCommandsTest {
         {'transfers':[],'mayBePaid':true}
         """)
     void shouldRepeatATakeWhoseAnswerWasLostAfterItsHoldHasEnded(String underTheKey) {
-        String take = "hold take " + ID + " --wallet hotel --idempotency-key k1";
-        wallet.on(POST_TAKE, WalletAnswer.PROXY_GATEWAY.status(), WalletAnswer.PROXY_GATEWAY.body());
+        String take = "hold accept " + ID + " --wallet hotel --yes --idempotency-key k1";
+        wallet.on(POST_ACCEPT, WalletAnswer.PROXY_GATEWAY.status(), WalletAnswer.PROXY_GATEWAY.body());
         assertThat(run(4, take)).contains("--idempotency-key k1");
 
         wallet.on("GET /wallets/h/holds/" + ID, 404, "{'code':'unknown-hold'}")
                 .on("GET /wallets/h/transfers", underTheKey)
-                .on(POST_TAKE, PAYMENT)
+                .on(POST_ACCEPT, PAYMENT)
                 .replays = true;
 
         assertThat(run(0, take)).contains("Nothing was paid again", "takes 2.4 RNS from guest");
@@ -89,6 +89,26 @@ class HoldCommandsTest {
 
         assertThat(run(1, "hold accept " + ID + " --wallet hotel --yes")).contains("no open hold");
         assertThat(wallet.sent).isEmpty();
+    }
+
+    @Test
+    void shouldAskBeforeItRepeatsBlindlyAfterARestore() {
+        wallet.on("GET /wallets/h/holds/" + ID, 404, "{'code':'unknown-hold'}")
+                .on("GET /wallets/h/transfers", "{'transfers':[],'mayBePaid':true}");
+
+        assertThat(run(1, "hold accept " + ID + " --wallet hotel")).contains("its price cannot be shown");
+        assertThat(wallet.sent).isEmpty();
+    }
+
+    @Test
+    void shouldEndTheDoubtAboutARequestThatTheWalletNeverGot() {
+        String accept = "hold accept " + ID + " --wallet hotel --yes --idempotency-key k2";
+        wallet.on(POST_ACCEPT, WalletAnswer.PROXY_GATEWAY.status(), WalletAnswer.PROXY_GATEWAY.body());
+        run(4, accept);
+
+        wallet.on("GET /wallets/h/holds/" + ID, 404, "{'code':'unknown-hold'}");
+
+        assertThat(run(1, accept)).contains("no open hold");
     }
 
     @Test

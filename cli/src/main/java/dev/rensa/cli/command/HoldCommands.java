@@ -96,14 +96,7 @@ public final class HoldCommands {
         HoldDesk holds = payee.holds();
         PaymentOrder order;
         if (amount == null) {
-            if (target.terms(payee, sending).flatMap(HoldDetails::price).isPresent()) {
-                throw CommandFailure.refused(
-                        "partial-exchange",
-                        "This hold has a price, so nothing was taken. "
-                                + sending.session().terminal().command("hold accept")
-                                + " shows the price, and pays it.");
-            }
-            order = holds.accept(target.id());
+            order = holds.takeAll(target.id());
         } else {
             order = Optional.ofNullable(symbol)
                     .flatMap(it -> symbols(sending.session()).apply(amount, it))
@@ -123,8 +116,11 @@ public final class HoldCommands {
     static void accept(@Mixin Target target, @Mixin Sending sending) {
         WalletSession session = sending.session();
         RensaWallet payee = sending.payer(target.wallet);
-        Optional<HoldDetails> offer =
-                target.terms(payee, sending).filter(hold -> payee.addresses().contains(hold.payee()));
+        Optional<HoldDetails> open = payee.holds().find(target.id());
+        if (open.isEmpty()) {
+            confirmRepetition(payee, sending);
+        }
+        Optional<HoldDetails> offer = open.filter(hold -> payee.addresses().contains(hold.payee()));
         offer.ifPresent(hold -> hold.price().ifPresent(price -> {
             new HoldText(session).offer(hold, price).lines().forEach(session.terminal()::note);
             session.terminal().confirm("Accept this offer?");
@@ -132,6 +128,24 @@ public final class HoldCommands {
                     payee, price.quantity().map(Quantity::asset).orElse(null)));
         }));
         send(payee.holds().accept(target.id()).account(target.account), sending);
+    }
+
+    /**
+     * An earlier run with this key may have ended the offer. Any other request for an unknown offer is not sent, because
+     * the offer could appear meanwhile, with a price that nobody has seen.
+     */
+    private static void confirmRepetition(RensaWallet payee, Sending sending) {
+        Page<Payment> earlier = payee.sent(Where.any().idempotencyKey(sending.key()));
+        if (!earlier.items().isEmpty() || !KeyedRequest.in(earlier).isEmpty()) {
+            return;
+        }
+        Terminal terminal = sending.session().terminal();
+        if (!KeyedRequest.mayBePaid(earlier)) {
+            sending.session().openRequests().end();
+            throw unknown(terminal);
+        }
+        terminal.confirm(
+                "The offer is not open, so its price cannot be shown. Have you seen it, and do you repeat an earlier command with its key?");
     }
 
     @Command(
@@ -298,23 +312,6 @@ public final class HoldCommands {
 
         String id() {
             return checked(holdId);
-        }
-
-        /**
-         * The terms of the open hold; empty if an earlier run with this key may have ended it. Any other request for an
-         * unknown hold is not sent, because the hold could appear meanwhile, with a price that nobody has seen.
-         */
-        Optional<HoldDetails> terms(RensaWallet payee, Sending sending) {
-            Optional<HoldDetails> open = payee.holds().find(id());
-            if (open.isEmpty()) {
-                Page<Payment> earlier = payee.sent(Where.any().idempotencyKey(sending.key()));
-                if (earlier.items().isEmpty()
-                        && KeyedRequest.in(earlier).isEmpty()
-                        && !KeyedRequest.mayBePaid(earlier)) {
-                    throw unknown(sending.session().terminal());
-                }
-            }
-            return open;
         }
     }
 }

@@ -84,6 +84,12 @@ public final class OpenRequests {
         }
     }
 
+    /** Forgets the request, because the wallet has shown that no earlier run has carried it out. */
+    public void end() {
+        hasEnded = true;
+        record(false);
+    }
+
     /** Whether the request that was sent last repeats one whose command has ended with status 4. */
     public boolean isRepetition() {
         return isRepetition;

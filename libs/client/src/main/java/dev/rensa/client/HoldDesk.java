@@ -54,9 +54,14 @@ public final class HoldDesk {
                         .with("quantity", quantity.value().toPlainString()));
     }
 
+    /** Takes whatever the hold has. The wallet refuses it for an offer. */
+    public PaymentOrder takeAll(String holdId) {
+        return end(holdId, "take", JsonObject.EMPTY);
+    }
+
     /** Takes everything, and <b>pays the price</b> if the hold has one. The payer chooses the terms, so read them first. */
     public PaymentOrder accept(String holdId) {
-        return end(holdId, "take", JsonObject.EMPTY);
+        return end(holdId, "accept", JsonObject.EMPTY);
     }
 
     /** Returns a hold to its payer, or declines an offer. The payee may at any time, and anybody after the deadline. */

@@ -175,7 +175,7 @@ final class GoodRequests {
     private void holds() throws IOException, InterruptedException {
         JsonNode payee = answer(request("POST /wallets", Map.of(), "{\"label\":\"hotel\"}"), null);
         String body = "{\"recipient\":\"" + payee.path("address").asText() + "\",\"amount\":5,\"seconds\":2592000}";
-        for (String end : List.of("take", "release")) {
+        for (String end : List.of("take", "accept", "release")) {
             Request look = request(
                     "GET /transfers/{transferId}",
                     Map.of("transferId", good("POST /wallets/{id}/holds", Map.of("id", "faucet"), body)),

@@ -99,12 +99,14 @@ class HoldsApiTest {
                 .isEqualTo(today.plusDays(60).toString());
         assertThat(get("/wallets/" + cafe + "/assets").<String, Object>getMap("assets[0]"))
                 .containsAllEntriesOf(Map.of("amount", 410, "held", 90));
-        refused(post(hotel, "/" + id + "/take", "k", "'quantity':'89'"), 422, "partial-exchange");
+        refused(post(hotel, "/" + id + "/take", "k", ""), 422, "partial-exchange");
+        String deposit = place("'asset':'%s','amount':200,'seconds':3600".formatted(points));
+        refused(post(hotel, "/" + deposit + "/take", "k", "'amount':100"), 422, "more-than-held");
 
-        finish(post(hotel, "/" + id + "/take", "k", ""));
+        finish(post(hotel, "/" + id + "/accept", "k", ""));
 
         assertThat(rows(cafe, "")).endsWith("price 2");
-        assertThat(rows(cafe, "?asset=" + points)).endsWith("hold -90");
+        assertThat(rows(cafe, "?asset=" + points)).endsWith("hold -90", "hold -200");
         assertThat(rows(hotel, "")).containsExactly("price -2");
         assertThat(rows(hotel, "?asset=" + points)).containsExactly("take 90");
     }
@@ -153,8 +155,8 @@ class HoldsApiTest {
 
         refused(request("'amount':101,'seconds':60"), 422, "transfer-limit");
         refused(request("'asset':'" + points + "','amount':1,'seconds':60"), 422, "asset-not-allowed");
-        refused(post(hotel, "/" + dear + "/take", "k", ""), 422, "transfer-limit");
-        refused(post(hotel, "/" + forPoints + "/take", "k", ""), 422, "asset-not-allowed");
+        refused(post(hotel, "/" + dear + "/accept", "k", ""), 422, "transfer-limit");
+        refused(post(hotel, "/" + forPoints + "/accept", "k", ""), 422, "asset-not-allowed");
         String small = request("'amount':99,'seconds':3600").extract().path("id");
         refused(
                 given().contentType(ContentType.JSON)
@@ -168,7 +170,7 @@ class HoldsApiTest {
 
         WalletSteps.wantApproval(hotel);
         WalletSteps.wantApproval(cafe);
-        post(hotel, "/" + dear + "/take", "dear", "")
+        post(hotel, "/" + dear + "/accept", "dear", "")
                 .statusCode(202)
                 .body("state", equalTo("awaiting-approval"))
                 .body("operations[0].hold.price.coins", equalTo("2"));

@@ -300,7 +300,7 @@ class HoldPageTest extends PageTestBase {
     /** The wallet carries the request out, but the page learns that only from its retry after a reload. */
     private void loseAnswerAndRetry(Page page, String yes, String summary) {
         page.route(
-                Pattern.compile("/(holds|take)$"),
+                Pattern.compile("/(holds|take|accept)$"),
                 route -> {
                     String transfer = JsonPath.from(route.fetch().text()).getString("id");
                     mineUntil(chain, "/transfers/" + transfer, "state", "final");

@@ -139,6 +139,16 @@ public final class ProposalOrder {
                         <= Math.min(
                                 state.number("balance"),
                                 2 * minimumFee().mon() + Coins.of(1).mon());
+        if (fee == null
+                && !mayWait
+                && state.number("pendingTransactions") > 0
+                && other.missing() == 0
+                && replacing <= state.number("balance")) {
+            throw new JointException(
+                    "fee-needed",
+                    "That proposal has a high fee, and may wait at a node. To replace it there, name a fee of "
+                            + Coins.ofMon(replacing) + ". If nobody has submitted it, name the minimum fee.");
+        }
         return order.ofOperations(
                 state,
                 new OperationWriter(node, account, false),

@@ -143,7 +143,7 @@ public final class ExchangeBench {
         String hold = untilFinal(connection, pair.seller(), "/holds", offer)
                 .at("/operations/0/hold/id")
                 .asText();
-        untilFinal(connection, pair.buyer(), "/holds/" + hold + "/take", "{}");
+        untilFinal(connection, pair.buyer(), "/holds/" + hold + "/accept", "{}");
     }
 
     private static JsonNode untilFinal(TillConnection connection, RensaWallet sender, String route, String body) {

@@ -178,7 +178,7 @@ class ExchangesIT {
             return offer;
         }
         String path =
-                hotel.path() + "/holds/" + offer.at("/operations/0/hold/id").asText() + "/take";
+                hotel.path() + "/holds/" + offer.at("/operations/0/hold/id").asText() + "/accept";
         return Patience.await()
                 .until(
                         () -> hotel.client().pay(path, "take-" + number, "{'fee':0}"),

@@ -69,7 +69,7 @@ public final class HoldBodies {
             @Schema(pattern = WalletInputs.LAST_DAY, examples = "2027-03-31") @Nullable
             String lastDay) {}
 
-    /** What the payee takes. Without an amount it takes everything, and pays the price. */
+    /** What the payee takes. Without an amount it takes everything. */
     public record NewTake(
             @Schema(pattern = WalletInputs.ASSET, examples = "POINT") @Nullable
             String asset,
@@ -89,8 +89,8 @@ public final class HoldBodies {
             @Schema(implementation = Long.class, minimum = "0", maximum = WalletInputs.MOST_FEE) @Nullable
             JsonNode fee) {}
 
-    /** Who sends a release. */
-    public record NewRelease(
+    /** Who accepts or releases a hold. */
+    public record NewAnswer(
             @Schema(implementation = Integer.class, minimum = "0", maximum = "999") @Nullable
             JsonNode account,
 

@@ -2,6 +2,7 @@ package dev.rensa.wallet.api.payment;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.rensa.protocol.asset.AssetDefinition;
+import dev.rensa.protocol.asset.AssetId;
 import dev.rensa.protocol.codec.MalformedException;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.transaction.HoldOperation;
@@ -50,14 +51,20 @@ final class HoldReader {
     HoldOperation take(HoldTerms terms, HoldBodies.NewTake body) {
         Size size = new Size(body.amount(), body.coins(), body.quantity());
         Leg held = terms.held();
-        // The payer chooses the terms, so a payee who only charges must not get other points, or pay a price.
-        if (body.asset() != null && !lookup.named(body.asset()).id().equals(held.asset())) {
-            throw new ProblemException(RejectionReason.MORE_THAN_HELD, "the hold has no " + body.asset());
-        }
-        if (size.isGiven() && terms.hasPrice()) {
+        // The payer chooses the terms, so a payee who only charges must not pay a price, or get other points.
+        if (terms.hasPrice()) {
             throw new ProblemException(
                     RejectionReason.PARTIAL_EXCHANGE,
-                    "the hold has a price: to pay it and take everything, give no amount");
+                    "the hold has a price: to pay it and take everything, accept the offer");
+        }
+        AssetId expected =
+                body.asset() == null ? AssetId.ZERO : lookup.named(body.asset()).id();
+        if ((body.asset() != null || size.isGiven()) && !expected.equals(held.asset())) {
+            throw new ProblemException(
+                    RejectionReason.MORE_THAN_HELD,
+                    body.asset() == null
+                            ? "the hold has no coins: name the `asset` that you expect"
+                            : "the hold has no " + body.asset());
         }
         long amount = size.isGiven() ? size.of(held.isCoins() ? null : assets.definition(held.asset())) : held.amount();
         return wellFormed(() -> new HoldOperation.Take(terms, amount));

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.rensa.protocol.api.NodeParameters;
 import dev.rensa.protocol.crypto.Hash;
 import dev.rensa.protocol.transaction.HoldOperation;
+import dev.rensa.protocol.transaction.HoldTerms;
 import dev.rensa.wallet.api.caller.Caller;
 import dev.rensa.wallet.api.common.RequestReader;
 import dev.rensa.wallet.api.common.WalletInputs;
@@ -114,9 +115,8 @@ public class HoldResource {
     @RolesAllowed("spender")
     @Consumes(MediaType.APPLICATION_JSON)
     @Operation(
-            summary = "Takes all or a part of a hold as its payee, and pays its price",
-            description =
-                    "The rest returns to the payer. A hold can be taken once, and one with a price only as a whole.")
+            summary = "Takes all or a part of a hold as its payee",
+            description = "The rest returns to the payer. A hold can be taken once. This call never pays a price.")
     @APIResponse(
             responseCode = "202",
             description =
@@ -146,6 +146,41 @@ public class HoldResource {
     }
 
     @POST
+    @Path("{holdId}/accept")
+    @RolesAllowed("spender")
+    @Consumes(MediaType.APPLICATION_JSON)
+    @Operation(
+            summary = "Accepts an offer: pays its price, and takes all that is held",
+            description = "The payer has chosen the terms, so read them first. One id always means the same terms.")
+    @APIResponse(
+            responseCode = "202",
+            description =
+                    "The accepted transfer. If the policy requires approval, the approval with `state` awaiting-approval",
+            content =
+                    @Content(
+                            schema =
+                                    @Schema(
+                                            oneOf = {PaymentViews.TransferView.class, PaymentViews.ApprovalView.class
+                                            })))
+    @APIResponse(responseCode = "409", description = "rules-too-old or watch-only")
+    @APIResponse(responseCode = "423", description = "locked")
+    @RecoveryNeeds({COMPLETE_HISTORY, NEXT_NONCE, REFUSAL})
+    @APIResponse(
+            responseCode = "422",
+            description = "unknown-hold, not-payee, deadline-passed, insufficient-funds, "
+                    + "account-frozen, not-member, idempotency-key-reused, asset-not-allowed, "
+                    + WalletProblem.LIMIT_CODES)
+    public Response acceptHold(
+            @PathParam("id") String id,
+            @PathParam("holdId") @NodeParameters.HoldId String holdId,
+            @HeaderParam(WalletInputs.IDEMPOTENCY_KEY) @WalletInputs.RequestKey @Nullable String key,
+            @NotNull HoldBodies.NewAnswer body) {
+        Account from = sender(id, body.account());
+        HoldTerms terms = orders.termsFor(from, Hash.fromHex(holdId), key);
+        return submit(from, new HoldOperation.Take(terms, terms.held().amount()), body.fee(), key);
+    }
+
+    @POST
     @Path("{holdId}/release")
     @RolesAllowed("spender")
     @Consumes(MediaType.APPLICATION_JSON)
@@ -172,7 +207,7 @@ public class HoldResource {
             @PathParam("id") String id,
             @PathParam("holdId") @NodeParameters.HoldId String holdId,
             @HeaderParam(WalletInputs.IDEMPOTENCY_KEY) @WalletInputs.RequestKey @Nullable String key,
-            @NotNull HoldBodies.NewRelease body) {
+            @NotNull HoldBodies.NewAnswer body) {
         Account from = sender(id, body.account());
         return submit(
                 from, new HoldOperation.Release(orders.termsFor(from, Hash.fromHex(holdId), key)), body.fee(), key);

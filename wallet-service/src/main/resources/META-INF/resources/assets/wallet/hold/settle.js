@@ -59,9 +59,9 @@ export async function holdView(id, holdId) {
       parts.list.href = `#${path}/holds${account ? "" : "/outgoing"}`;
       parts.answers.hidden = !account || wallet.watchOnly;
       offerAnswers(parts, hold, (kind, taken) =>
-        order({ kind, hold, taken }, `${holdPath}/${kind}`, {
+        order({ kind, hold, taken }, `${holdPath}/${kind === "take" && hold.price ? "accept" : kind}`, {
           account: account?.index,
-          // The wallet pays a price only for a request without an amount.
+          asset: hold.price ? undefined : taken?.asset,
           coins: hold.price ? undefined : taken?.coins,
           quantity: hold.price ? undefined : taken?.quantity,
         }),
