@@ -21,7 +21,10 @@ record JointSubmission(Proposal proposal, List<String> restores, NodeSession ses
         Submission submission = submit(patience);
         String nonce = "the nonce " + proposal.nonce();
         String sentence = switch (submission.outcome()) {
-            case FINAL -> "Final: the proposal with " + nonce + " is carried out.";
+            case FINAL ->
+                isCancellation(submission.proof().orElseThrow())
+                        ? "Final: every other proposal with " + nonce + " is cancelled."
+                        : "Final: the proposal with " + nonce + " is carried out.";
             case REPEATED -> "Repeated: this proposal was carried out before, and is final. Nothing was paid again.";
             case CANCELLED -> throw cancelled(submission.proof().orElseThrow().transactionId());
             case NONCE_TAKEN -> throw taken(nonce, submission.proof().orElseThrow());
@@ -64,6 +67,10 @@ record JointSubmission(Proposal proposal, List<String> restores, NodeSession ses
 
     private static CommandFailure unanswered(NodeSession.Reached node) {
         return open("no-answer", node.name() + " gives no usable answer, and may have got the proposal." + REPEAT);
+    }
+
+    private static boolean isCancellation(ProvenPayment proof) {
+        return proof.recipient().isEmpty() && proof.operations().isEmpty();
     }
 
     private ReceiptVerifier verifier() {

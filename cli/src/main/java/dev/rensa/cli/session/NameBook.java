@@ -65,7 +65,8 @@ public final class NameBook {
                     ExitStatus.USAGE,
                     "unknown-name",
                     "'" + name + "' is an address or a contact, but this needs the name of one of your wallets. "
-                            + session.terminal().command("wallet list") + " shows them.");
+                            + session.terminal().command("wallet list")
+                            + " shows them. The explorer shows what any address has.");
         }
         RensaWallet wallet = found.stream().findFirst().orElseThrow(() -> unknown("wallet", name));
         wallet.addresses().forEach(address -> names.put(address, of(wallet)));

@@ -43,7 +43,7 @@ final class RefusalAdvice {
             case "unknown-payment" -> "No received payment has this id.";
             case "unknown-approval" -> "No approval has this id.";
             case "unknown-key" -> "No active key has this id.";
-            case "more-than-held" -> "The hold has less than this amount.";
+            case "more-than-held" -> "The hold has less than this amount, or another asset.";
             case "partial-exchange" -> "This hold has a price, so nothing was taken.";
             case String code when code.equals("insufficient-funds") && problem.has("availableMon") -> coinShortage();
             case String code when problem.has("limitMon") -> coinLimit(code);

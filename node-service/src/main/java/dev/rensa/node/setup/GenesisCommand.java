@@ -132,7 +132,7 @@ final class GenesisCommand implements Callable<Integer> {
     @Option(
             names = "--rules",
             description =
-                    "version of the rules: 4 has joint accounts, 3 refunds, 2 assets; lower ones let older releases join (default: ${DEFAULT-VALUE})")
+                    "version of the rules: 4 has joint accounts and holds, 3 refunds, 2 assets; lower ones let older releases join (default: ${DEFAULT-VALUE})")
     private int rules = RulesVersion.NEWEST;
 
     @Option(

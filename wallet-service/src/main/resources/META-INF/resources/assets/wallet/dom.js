@@ -159,7 +159,11 @@ export function decide(parts) {
       parts.root.close();
     });
     parts.no.addEventListener("click", () => parts.root.close());
+    // The question belongs to its view, so the browser's Back button must not leave it open.
+    const dismiss = () => parts.root.close();
+    addEventListener("hashchange", dismiss);
     parts.root.addEventListener("close", () => {
+      removeEventListener("hashchange", dismiss);
       parts.root.remove();
       resolve(chosen);
     });

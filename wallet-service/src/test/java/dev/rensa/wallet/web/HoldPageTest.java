@@ -99,8 +99,13 @@ class HoldPageTest extends PageTestBase {
         assertThat(row(page, "offer to " + bakeryName).locator(".amount")).hasText("−2.5 RNS");
         look(page, "/wallets/" + bakery, bakeryName, null);
         assertThat(row(page, "offer from " + innName).locator(".amount")).hasText("2.5 RNS");
-        link(page, "offer from " + innName).click();
-        link(page, "Open").click();
+        link(page, "offer from " + innName + ", not a payment").click();
+        link(page, "Show details").click();
+        button(page, "Accept").click();
+        assertThat(dialog(page)).isVisible();
+        page.goBack();
+        assertThat(dialog(page)).hasCount(0);
+        link(page, "Show details").click();
         button(page, "Accept").click();
         assertThat(fact(dialog(page), "You pay")).hasText(pointsWithExpiry());
         assertThat(fact(dialog(page), "You get")).hasText("2.5 RNS");

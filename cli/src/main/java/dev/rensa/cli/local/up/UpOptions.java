@@ -38,7 +38,8 @@ public final class UpOptions {
     @Option(
             names = "--rules",
             paramLabel = "N",
-            description = "with --quorum: 3 has refunds (default), 2 assets; lower ones let older releases join")
+            description =
+                    "with --quorum: 4 has joint accounts and holds (default), 3 refunds, 2 assets; lower ones let older releases join")
     @Nullable
     Integer rules;
 

@@ -146,7 +146,7 @@ public class ApprovalResource {
                                     + "restored from a backup")
                     boolean unpaid,
             @QueryParam("kind")
-                    @Pattern(regexp = "assets|holds")
+                    @Pattern(regexp = "(assets|holds)")
                     @Schema(
                             description =
                                     "Confirms that the caller has seen the `operations`. Assets need `assets`, and a hold or a price needs `holds`")

@@ -102,7 +102,7 @@ final class HoldReader {
             if (seconds < 1 || seconds > MAX_SECONDS) {
                 throw new ProblemException(
                         seconds < 1 ? RejectionReason.DEADLINE_PASSED : RejectionReason.DEADLINE_TOO_FAR,
-                        "`seconds` must be between 1 and " + MAX_SECONDS + ", which is 30 days");
+                        "a hold lasts from 1 second to 30 days (" + MAX_SECONDS + " seconds)");
             }
             return Duration.ofSeconds(seconds).toMillis();
         }
