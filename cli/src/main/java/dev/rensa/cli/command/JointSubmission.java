@@ -25,7 +25,10 @@ record JointSubmission(Proposal proposal, List<String> restores, NodeSession ses
                 isCancellation(submission.proof().orElseThrow())
                         ? "Final: every other proposal with " + nonce + " is cancelled."
                         : "Final: the proposal with " + nonce + " is carried out.";
-            case REPEATED -> "Repeated: this proposal was carried out before, and is final. Nothing was paid again.";
+            case REPEATED ->
+                isCancellation(submission.proof().orElseThrow())
+                        ? "Repeated: every other proposal with " + nonce + " was cancelled before."
+                        : "Repeated: this proposal was carried out before, and is final. Nothing was paid again.";
             case CANCELLED -> throw cancelled(submission.proof().orElseThrow().transactionId());
             case NONCE_TAKEN -> throw taken(nonce, submission.proof().orElseThrow());
             case QUEUED ->

@@ -22,7 +22,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What {@code genesis --accounts-of} makes of open holds. */
+/** What {@code genesis --accounts-of} makes of a network with holds and joint accounts. */
 class AccountCopyTest {
 
     @TempDir
@@ -42,7 +42,7 @@ class AccountCopyTest {
     }
 
     @Test
-    void shouldCopyCoinsIntoANetworkWithoutAssetsAlthoughTheyWereHeld() throws IOException {
+    void shouldCopyOnlyCoinsFromANetworkWithoutAssets() throws IOException {
         long nowMillis = CafeChain.GENESIS.timestampMillis();
         HoldTerms hold = new HoldTerms(
                 CafeChain.ISSUER.publicKey(), CafeChain.SHOP, Leg.ofCoins(5), Leg.NONE, nowMillis + 60_000, 0, "");
@@ -51,10 +51,27 @@ class AccountCopyTest {
                 .withHolds()
                 .send(CafeChain.ISSUER, new HoldOperation.Place(hold));
 
-        assertThat(copy(cafe, "coins", "--rules", "1").allocations()).isEqualTo(CafeChain.GENESIS.allocations());
+        Genesis copied = copy(cafe, "coins");
+
+        assertThat(copied.allocations()).isEqualTo(CafeChain.GENESIS.allocations());
+        assertThat(copied.assetEntries()).isEmpty();
     }
 
-    private Genesis copy(CafeChain cafe, String name, String... options) throws IOException {
+    @Test
+    void shouldRefuseRulesUnderWhichJointAccountsCouldNotSpend() throws IOException {
+        CafeChain cafe = new CafeChain(new InMemoryStorage()).story().withHolds();
+
+        assertThat(run(cafe, "older", 1, "--rules", "3")).contains("may have joint accounts");
+        assertThat(directory.resolve("older/genesis.json")).doesNotExist();
+    }
+
+    private Genesis copy(CafeChain cafe, String name) throws IOException {
+        run(cafe, name, 0);
+        return GenesisDocument.parse(Files.readString(directory.resolve(name).resolve("genesis.json")));
+    }
+
+    /** Runs the command, checks its exit status and returns its output. */
+    private String run(CafeChain cafe, String name, int status, String... options) throws IOException {
         HttpServer node = ServedChain.serve(cafe.chain());
         Path folder = directory.resolve(name);
         List<String> arguments = new ArrayList<>(List.of("genesis", "--name", name, "--directory", folder.toString()));
@@ -66,10 +83,10 @@ class AccountCopyTest {
         try {
             assertThat(SetupCommands.run(arguments, out, out))
                     .as(said.toString(StandardCharsets.UTF_8))
-                    .isZero();
+                    .isEqualTo(status);
         } finally {
             node.stop(0);
         }
-        return GenesisDocument.parse(Files.readString(folder.resolve("genesis.json")));
+        return said.toString(StandardCharsets.UTF_8);
     }
 }

@@ -17,7 +17,7 @@ import { dealFacts, memoFacts, recordFacts } from "./terms.js";
  * @import { Hold } from "./terms.js"
  *
  * @typedef {components["schemas"]} Schemas
- * @typedef {Schemas["NewHold"] | Schemas["NewTake"] | Schemas["NewRelease"]} Body
+ * @typedef {Schemas["NewHold"] | Schemas["NewTake"] | Schemas["NewAnswer"]} Body
  * @typedef {{path: string, body: Body, summary: string}} Request what the tab keeps until the wallet has answered
  * @typedef {{form: HTMLFormElement, error: HTMLElement, unfinishedSum: HTMLElement}} OrderParts
  */
@@ -58,7 +58,9 @@ export function holdOrderOf(parts, place) {
     done: follow,
   });
   return async (operation, path, body) => {
-    if (await decide(await confirmation(operation))) {
+    const dialog = await confirmation(operation);
+    // The person may have left the view while the dialog's facts were loading.
+    if (parts.form.isConnected && (await decide(dialog))) {
       await deliver({ path, body, summary: holdSummary(operation) });
     }
   };
