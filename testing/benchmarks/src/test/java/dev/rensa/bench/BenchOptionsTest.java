@@ -133,7 +133,7 @@ class BenchOptionsTest {
         assertThatThrownBy(() -> BenchArguments.parse(List.of("sales", "--against", "missing")))
                 .hasMessageContaining("missing has no packaged node and wallet");
         assertThatThrownBy(() -> BenchArguments.parse(List.of("b", "--peers"))).hasMessageContaining("Add part f");
-        assertThatThrownBy(() -> BenchArguments.parse(List.of("x"))).hasMessageContaining("no part 'x'");
+        assertThatThrownBy(() -> BenchArguments.parse(List.of("z"))).hasMessageContaining("no part 'z'");
         assertThatThrownBy(() -> BenchArguments.parse(List.of("--seconds", "0")))
                 .hasMessageContaining("not '0'");
         assertThatThrownBy(() -> BenchArguments.parse(List.of("--seconds"))).hasMessageContaining("--seconds");
