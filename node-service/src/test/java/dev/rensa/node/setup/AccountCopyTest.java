@@ -59,7 +59,8 @@ class AccountCopyTest {
 
     @Test
     void shouldRefuseRulesUnderWhichJointAccountsCouldNotSpend() throws IOException {
-        CafeChain cafe = new CafeChain(new InMemoryStorage()).story().withHolds();
+        CafeChain cafe =
+                new CafeChain(new InMemoryStorage()).story().withHolds().placeHolds();
 
         assertThat(run(cafe, "older", 1, "--rules", "3")).contains("may have joint accounts");
         assertThat(directory.resolve("older/genesis.json")).doesNotExist();
