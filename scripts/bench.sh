@@ -58,6 +58,7 @@ Options, with the parts that they apply to:
   --sales N             t: sales of the row long (default 200000)
   --warm-ups N          t: most rounds that wait for quiet JIT compilers (default 60)
   --against FOLDER      t, u: a packaged checkout, or none (default: the last release, built once; none with --quick)
+  --against-spacing N   t: least ms between the blocks of that checkout (default as in its genesis)
   --checkout FOLDER     t, u: a packaged checkout to measure instead of this one
   --jfr FOLDER          t: write flight recordings of the wallet and a node, for each row
   --markdown FILE       also write the figures as a table; it replaces only such a table

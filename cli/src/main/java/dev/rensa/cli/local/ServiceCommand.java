@@ -20,7 +20,7 @@ public final class ServiceCommand {
      * A node's heap starts small and grows with the load. The JVM would start with 1/64 of the machine's memory, and fill
      * that heap with garbage. In a container the same rule applies to the memory limit, so the images need no option.
      */
-    public static final String INITIAL_NODE_HEAP = "-Xms64m";
+    private static final String INITIAL_NODE_HEAP = "-Xms64m";
 
     /** The limits of inlining save the compiler's time after a start. The images have the same ones. */
     private static final List<String> TUNING = List.of(

@@ -97,6 +97,9 @@ final class BenchArguments {
     @Option(names = "--against")
     private @Nullable String against;
 
+    @Option(names = "--against-spacing")
+    private @Nullable Integer againstSpacing;
+
     @Option(names = "--jfr")
     private @Nullable Path recordings;
 
@@ -193,6 +196,7 @@ final class BenchArguments {
                 requireNonNullElse(sales, quick ? 5_000 : 200_000),
                 Optional.ofNullable(checkout).map(BenchArguments::packaged),
                 release(),
+                Optional.ofNullable(againstSpacing),
                 Optional.ofNullable(recordings));
     }
 

@@ -9,17 +9,13 @@ import dev.rensa.network.cluster.LocalNode;
 import dev.rensa.network.cluster.LocalWallet;
 import dev.rensa.network.cluster.ServiceProgram;
 import dev.rensa.network.cluster.ValidatorKeys;
-import dev.rensa.node.setup.SetupCommands;
 import dev.rensa.protocol.address.Address;
 import dev.rensa.protocol.genesis.Allocation;
 import dev.rensa.protocol.genesis.Genesis;
 import dev.rensa.protocol.genesis.GenesisDocument;
 import dev.rensa.protocol.money.Amount;
 import java.io.IOException;
-import java.io.OutputStream;
-import java.io.PrintStream;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -42,6 +38,7 @@ public final class DefaultNetwork implements AutoCloseable {
     /** Pays for new wallets. Its number is negative, so callers' accounts never share its nonces. */
     private final FundedAccount treasury = new FundedAccount(-1);
 
+    private final ServiceProgram program;
     private final Genesis genesis;
     private final LocalNetwork network;
     private @Nullable LocalWallet wallet;
@@ -59,25 +56,40 @@ public final class DefaultNetwork implements AutoCloseable {
             List<FundedAccount> accounts,
             Map<String, String> nodeSettings,
             String... genesisOptions) {
-        this.genesis = created(directory.resolve("genesis"), validators, genesisOptions)
+        this(ServiceProgram.selected(), directory, validators, accounts, nodeSettings, List.of(genesisOptions));
+    }
+
+    /** The same with the programs of any build, and therefore with the defaults of that build. */
+    public DefaultNetwork(
+            ServiceProgram program,
+            Path directory,
+            int validators,
+            List<FundedAccount> accounts,
+            Map<String, String> nodeSettings,
+            List<String> genesisOptions) {
+        this.program = program;
+        this.genesis = created(program, directory.resolve("genesis"), validators, genesisOptions)
                 .withAllocations(Stream.concat(Stream.of(treasury), accounts.stream())
                         .map(account -> new Allocation(account.publicKey(), COINS_EACH))
                         .toList());
         this.network = LocalNetwork.ofValidators(directory, validators, validators, genesis, nodeSettings);
     }
 
-    private static Genesis created(Path folder, int validators, String... options) {
-        List<String> arguments =
-                new ArrayList<>(List.of("genesis", "--name", "bench", "--for-tests", "--directory", folder.toString()));
+    private static Genesis created(ServiceProgram program, Path folder, int validators, List<String> options) {
+        List<String> arguments = new ArrayList<>(program.command("node-service", Map.of()));
+        arguments.addAll(List.of("genesis", "--name", "bench", "--for-tests", "--directory", folder.toString()));
         for (int i = 0; i < validators; i++) {
             arguments.add("--validator-key=" + new Address("validator", ValidatorKeys.publicKey(i)));
         }
-        arguments.addAll(List.of(options));
-        PrintStream silent = new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8);
-        if (SetupCommands.run(arguments, silent, System.err) != 0) {
-            throw new IllegalArgumentException("the command genesis refused " + arguments);
-        }
+        arguments.addAll(options);
         try {
+            Process command = new ProcessBuilder(arguments)
+                    .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                    .redirectError(ProcessBuilder.Redirect.INHERIT)
+                    .start();
+            if (command.onExit().join().exitValue() != 0) {
+                throw new IllegalArgumentException("the command genesis refused " + options);
+            }
             return GenesisDocument.parse(Files.readString(folder.resolve("genesis.json")));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -86,20 +98,15 @@ public final class DefaultNetwork implements AutoCloseable {
 
     /** Starts the validators and waits until they are connected. */
     public void start() {
-        network.start(network.nodes().size());
+        network.start(network.nodes().size(), program);
     }
 
     /** Starts the validators and a wallet that knows all of them, and waits until all are ready. */
     public LocalWallet startWithWallet(Map<String, String> walletSettings) {
-        return startWithWallet(ServiceProgram.selected(), walletSettings);
-    }
-
-    /** The same with the programs of any build. */
-    public LocalWallet startWithWallet(ServiceProgram program, Map<String, String> walletSettings) {
         LocalWallet started = new LocalWallet(network, "wallet", walletSettings);
         wallet = started;
         started.start(program);
-        network.start(network.nodes().size(), program);
+        start();
         started.awaitReady();
         return started;
     }

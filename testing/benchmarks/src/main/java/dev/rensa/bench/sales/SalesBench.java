@@ -26,8 +26,9 @@ public final class SalesBench {
     private static final int BUSY_SHOP = 32;
     private static final int ROUNDS = 7;
     private static final int FIRST_ROUNDS = 6;
-    private static final int LIGHT_ROUNDS = 3;
-    private static final int STEADY_RATE = 50;
+    private static final int LIGHT_ROUNDS = 5;
+    private static final List<Integer> FEW_CLIENTS = List.of(1, 8, 32);
+    private static final List<Integer> STEADY_RATES = List.of(50, 500);
 
     /** The compilers are quiet below this share of the services' CPU time. */
     private static final double QUIET_SHARE = 0.1;
@@ -77,8 +78,7 @@ public final class SalesBench {
             turns.add(() -> start(Version.current(plan.checkout()), Variant.USUAL, "current"));
             if (plan.compares()) {
                 plan.release()
-                        .ifPresent(
-                                release -> turns.add(() -> start(Version.release(release), Variant.USUAL, "release")));
+                        .ifPresent(release -> turns.add(() -> start(baseline(release), Variant.USUAL, "release")));
             }
             SaleKind first = has(Row.MAIN) ? SaleKind.SPEND_AND_EARN : SaleKind.SPEND;
             firstLoad(turns, first);
@@ -101,6 +101,10 @@ public final class SalesBench {
             }
             turns.each(network -> network.name() + ": " + network.checkLedger()).forEach(report::progress);
         }
+    }
+
+    private Version baseline(Path release) {
+        return Version.release(release, plan.releaseSpacingMillis());
     }
 
     private ShopNetwork start(Version version, Variant variant, String folder) {
@@ -234,7 +238,7 @@ public final class SalesBench {
             turns.add(() -> start(Version.current(plan.checkout()), Variant.TRANSFERS, "transfers"));
             plan.release()
                     .ifPresent(release ->
-                            turns.add(() -> start(Version.release(release), Variant.TRANSFERS, "release-transfers")));
+                            turns.add(() -> start(baseline(release), Variant.TRANSFERS, "release-transfers")));
             firstLoad(turns, SaleKind.TRANSFER);
             awaitQuietCompilers(turns, SaleKind.TRANSFER);
             List<Rounds<SalesRound>> rounds = measure(turns, Row.TRANSFERS, SaleKind.TRANSFER, FULL_LOAD, plan.round());
@@ -248,21 +252,39 @@ public final class SalesBench {
     }
 
     private void transfersAtLightLoad(Turns turns) {
-        List<Rounds<SalesRound>> single = lightRounds(
+        // Small blocks use other paths than the full load has compiled.
+        turns.each(network -> network.sell(SaleKind.TRANSFER, 1, plan.warmUp()));
+        FEW_CLIENTS.forEach(clients -> withWaitingClients(turns, clients));
+        STEADY_RATES.forEach(rate -> atSteadyRate(turns, rate));
+    }
+
+    private void withWaitingClients(Turns turns, int clients) {
+        String load = clients == 1 ? "1 client" : clients + " clients";
+        List<Rounds<SalesRound>> rounds = lightRounds(
                 turns,
-                "one client",
-                network -> network.sell(SaleKind.TRANSFER, 1, plan.round().dividedBy(2)));
-        addMedian("wallet's CPU per block of one transfer", "ms", single, each -> each.perBlock(Usage::walletMillis));
+                load,
+                network -> network.sell(SaleKind.TRANSFER, clients, plan.round().dividedBy(2)));
+        addMedian("coin transfer, " + load, "sales/s", rounds, SalesRound::perSecond);
+        if (clients == 1) {
+            addMedian(
+                    "wallet's CPU per block of one transfer", "ms", rounds, each -> each.perBlock(Usage::walletMillis));
+            addMedian(
+                    "a node's CPU per block of one transfer",
+                    "ms",
+                    rounds,
+                    each -> each.perBlock(Usage::nodesMillis) / ShopNetwork.VALIDATORS);
+        }
+    }
+
+    private void atSteadyRate(Turns turns, int rate) {
+        String load = rate + " transfers/s";
+        List<Rounds<SalesRound>> rounds =
+                lightRounds(turns, load, network -> network.sellAtRate(SaleKind.TRANSFER, rate, plan.round()));
+        addMedian("time to final at " + load + ", p50", "ms", rounds, SalesRound::p50Millis);
+        addMedian("time to final at " + load + ", p99", "ms", rounds, SalesRound::p99Millis);
+        addMedian("blocks per second at " + load, "", rounds, each -> each.used(Usage::blocks) / each.seconds());
         addMedian(
-                "a node's CPU per block of one transfer",
-                "ms",
-                single,
-                each -> each.perBlock(Usage::nodesMillis) / ShopNetwork.VALIDATORS);
-        String load = STEADY_RATE + " transfers/s";
-        List<Rounds<SalesRound>> paced =
-                lightRounds(turns, load, network -> network.sellAtRate(SaleKind.TRANSFER, STEADY_RATE, plan.round()));
-        addMedian("time to final at " + load + ", p50", "ms", paced, SalesRound::p50Millis);
-        addMedian("time to final at " + load + ", p99", "ms", paced, SalesRound::p99Millis);
+                "all services' CPU per transfer at " + load, "ms", rounds, each -> each.perSale(Usage::servicesMillis));
     }
 
     /** Each turn begins with uncounted transfers, because the timeouts after a suspension would decide the p99. */

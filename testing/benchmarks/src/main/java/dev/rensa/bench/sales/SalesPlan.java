@@ -16,6 +16,7 @@ import java.util.Optional;
  * @param sales of the row {@code long}
  * @param checkout a packaged checkout that is measured instead of this one
  * @param release a packaged checkout to compare with
+ * @param releaseSpacingMillis replaces the default of the release's genesis
  * @param recordings a folder for files of the flight recorder
  */
 public record SalesPlan(
@@ -27,6 +28,7 @@ public record SalesPlan(
         int sales,
         Optional<Path> checkout,
         Optional<Path> release,
+        Optional<Integer> releaseSpacingMillis,
         Optional<Path> recordings) {
 
     /** The wallet's database. */

@@ -8,7 +8,6 @@ import dev.rensa.bench.sales.SalesRound.Usage;
 import dev.rensa.network.cluster.LocalNode;
 import dev.rensa.network.cluster.LocalWallet;
 import dev.rensa.network.cluster.NodeProbe;
-import dev.rensa.protocol.block.RulesVersion;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -62,8 +61,9 @@ final class ShopNetwork implements AutoCloseable {
     /** Starts everything, and creates shops and customers. */
     ShopNetwork(Version version, SalesPlan.Store database, Variant variant, Path directory, int customers) {
         this.version = version;
-        // The last release must be able to run the network too.
-        network = new DefaultNetwork(directory, VALIDATORS, List.of(), Map.of(), "--rules=" + RulesVersion.REFUNDS);
+        List<String> options = version.spacingMillis().map(millis -> "--interval=" + millis).stream()
+                .toList();
+        network = new DefaultNetwork(version.program(), directory, VALIDATORS, List.of(), Map.of(), options);
         postgres = database == SalesPlan.Store.SQLITE ? Optional.empty() : Optional.of(new BenchPostgres(directory));
         postgres.ifPresent(server -> settings.putAll(server.settings("wallet")));
         distant =
@@ -74,7 +74,7 @@ final class ShopNetwork implements AutoCloseable {
                 .orElseGet(() -> new ServiceTables("jdbc:sqlite:" + directory.resolve("wallet/wallet.db")));
         Runtime.getRuntime().addShutdownHook(resumeAtExit);
         try {
-            wallets.add(network.startWithWallet(version.program(), settings));
+            wallets.add(network.startWithWallet(settings));
             shops = new Shops(wallet(), network.fundedWallet("issuer"), customers);
             if (variant == Variant.TRANSFERS) {
                 shops.giveCoins(network.fundedWallet("bank"));

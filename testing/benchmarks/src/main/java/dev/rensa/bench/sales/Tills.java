@@ -19,8 +19,8 @@ final class Tills {
     private static final Duration PAUSE = Duration.ofMillis(250);
     private static final Duration TIME_TO_CONNECT = Duration.ofMillis(200);
 
-    /** At 50 sales per second, a till is late only after a sale that took two seconds. */
-    private static final int PACED_TILLS = 100;
+    /** At 500 sales per second, a till is late only after a sale that took half a second. */
+    private static final int PACED_TILLS = 250;
 
     private final Shops shops;
     private final List<SaleKind> sales = new ArrayList<>();

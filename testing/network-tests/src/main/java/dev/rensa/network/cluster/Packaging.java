@@ -50,11 +50,11 @@ public enum Packaging {
     /** The command line of a service that another checkout has packaged, such as that of a release. */
     static List<String> commandIn(Path checkout, String module, Map<String, String> settings) {
         return asUpDoes(module, settings).ofJar(checkout).stream()
-                .filter(option -> !option.equals(ServiceCommand.INITIAL_NODE_HEAP) || launcherHas(checkout, option))
+                .filter(option -> !option.matches("-Xms.*|-XX:.*") || launcherHas(checkout, option))
                 .toList();
     }
 
-    /** Releases up to 0.6 set no initial heap. A comparison must show the memory that they really used. */
+    /** A comparison must not give a release the JVM options that were added after it. */
     private static boolean launcherHas(Path checkout, String option) {
         Path source = checkout.resolve(
                 "cli/src/main/java/" + ServiceCommand.class.getName().replace('.', '/') + ".java");

@@ -16,7 +16,7 @@ public interface ServiceProgram {
         return (module, settings) -> Packaging.selected().command(module, List.of(), settings);
     }
 
-    /** The jars of another checkout, with its own initial heap and the other JVM options of this one. */
+    /** The jars of another checkout, with those JVM options of this checkout that it has too. */
     static ServiceProgram in(Path checkout) {
         return (module, settings) -> Packaging.commandIn(checkout, module, settings);
     }
