@@ -107,7 +107,8 @@ public final class TransactionBroadcaster implements AutoCloseable {
     }
 
     private void gather(List<Transfer> batch) throws InterruptedException {
-        for (Duration pause = pause(); pause.isPositive(); pause = pause()) {
+        long firstNanos = System.nanoTime();
+        for (Duration pause = pause(firstNanos); pause.isPositive(); pause = pause(firstNanos)) {
             TimeUnit.NANOSECONDS.sleep(pause.toNanos());
         }
         outbox.queue().drainTo(batch, Node.MAX_BATCH - 1);
@@ -116,9 +117,13 @@ public final class TransactionBroadcaster implements AutoCloseable {
     }
 
     /** The first transfer has left the queue already. */
-    private Duration pause() {
+    private Duration pause(long firstNanos) {
+        long now = System.nanoTime();
         return pace.pause(
-                1 + outbox.queue().size(), submittedTransfers, Duration.ofNanos(System.nanoTime() - submittedNanos));
+                1 + outbox.queue().size(),
+                submittedTransfers,
+                Duration.ofNanos(now - submittedNanos),
+                Duration.ofNanos(now - firstNanos));
     }
 
     private void submit(List<Transfer> batch) {

@@ -11,11 +11,20 @@ import org.junit.jupiter.params.provider.CsvSource;
 class SubmissionPaceTest {
 
     @ParameterizedTest(name = "a submission of {0} transfers is followed by a pause of {1} ms")
-    @CsvSource({"1, 10", "2, 20", "3, 25"})
+    @CsvSource({"1, 2", "8, 16", "13, 25"})
     void shouldPauseLessAfterASmallSubmission(int lastTransfers, long pauseMillis) {
         SubmissionPace pace = new SubmissionPace(new RequestLoad());
 
-        assertThat(pace.pause(1, lastTransfers, Duration.ZERO)).hasMillis(pauseMillis);
+        assertThat(pace.pause(1, lastTransfers, Duration.ZERO, Duration.ZERO)).hasMillis(pauseMillis);
+    }
+
+    @ParameterizedTest(name = "{0} transfers after {1} pause for {3} ms when the first has waited {2} ms")
+    @CsvSource({"1, 1, 0, 0", "7, 8, 14, 1", "7, 8, 15, 0", "8, 8, 0, 0", "128, 256, 0, 0"})
+    void shouldWaitBrieflyForTheClientsOfTheLastSubmission(int transfers, int last, long waitedMillis, long millis) {
+        SubmissionPace pace = new SubmissionPace(new RequestLoad());
+
+        assertThat(pace.pause(transfers, last, Duration.ofSeconds(1), Duration.ofMillis(waitedMillis)))
+                .hasMillis(millis);
     }
 
     @ParameterizedTest(name = "{0} requests and {1} transfers pause for {3} ms after {2} ms")
@@ -36,7 +45,7 @@ class SubmissionPaceTest {
         Crowd.during(
                 load,
                 requests,
-                () -> assertThat(pace.pause(transfers, 30, Duration.ofMillis(sinceMillis)))
+                () -> assertThat(pace.pause(transfers, 30, Duration.ofMillis(sinceMillis), Duration.ofMillis(15)))
                         .hasMillis(pauseMillis));
     }
 }
