@@ -351,8 +351,10 @@ groups:
           description: Wallet and explorer do not use it. Their status and logs give the reason.
           runbook: docs/operate/alerts.md#rensanodeunproven
       - alert: RensaExplorerLagging
+        # A fast network makes a hundred blocks in a second. So the index must also lack blocks that are a minute old.
         expr: >-
-          max by (namespace, rensa) (rensa_explorer_index_lag_blocks) > 100
+          max by (namespace, rensa) (rensa_explorer_index_lag_blocks > 100 unless rensa_explorer_index_height
+          >= rensa_explorer_index_height offset 1m + rensa_explorer_index_lag_blocks offset 1m)
           or max by (namespace, rensa) (rensa_explorer_index_lag_blocks and rensa_explorer_index_stuck > 0)
         for: 15m
         labels:

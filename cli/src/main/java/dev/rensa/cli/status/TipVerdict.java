@@ -13,6 +13,9 @@ final class TipVerdict {
 
     private static final int FEW_BLOCKS = 5;
 
+    /** A busy quorum network makes dozens of blocks in this time. */
+    private static final long MOMENT_MILLIS = 500;
+
     private TipVerdict() {}
 
     static String of(Map<NodeClient, StatusView> answers) {
@@ -39,10 +42,14 @@ final class TipVerdict {
                     .block(Long.toString(seen.height()))
                     .filter(block -> block.hash().equals(seen.tip()))
                     .isPresent();
-            return isOnChain
-                    && highest.getValue().height() - node.getKey().status().height() <= FEW_BLOCKS;
+            return isOnChain && isClose(node.getKey().status(), highest.getValue());
         } catch (UnansweredException | RefusedException _) {
             return false;
         }
+    }
+
+    private static boolean isClose(StatusView node, StatusView highest) {
+        return highest.height() - node.height() <= FEW_BLOCKS
+                || highest.tipTimestampMillis() - node.tipTimestampMillis() <= MOMENT_MILLIS;
     }
 }

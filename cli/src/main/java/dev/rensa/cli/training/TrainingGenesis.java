@@ -48,12 +48,11 @@ public final class TrainingGenesis {
     /** A test network of these validators, with the faucet of the development network. */
     public static Genesis of(Validators validators) {
         Genesis development = DevelopmentGenesis.get();
-        long spacingMillis = 100;
         long heartbeatMillis = 60_000;
         return of(
                 "Rensa training",
                 System.currentTimeMillis(),
-                spacingMillis,
+                QuorumRules.DEFAULT_SPACING_MILLIS,
                 development.maxBlockBytes(),
                 development.allocations(),
                 new QuorumRules(validators, heartbeatMillis, RulesVersion.NEWEST));

@@ -78,13 +78,20 @@ class StatusTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"98, aa, on the same chain", "98, bb, 2 different tips", "50, aa, 2 different tips"})
-    void shouldTellANodeThatIsAFewBlocksBehindFromASplit(int height, String tip, String verdict) throws IOException {
+    @CsvSource({
+        "98, 0, aa, on the same chain",
+        "50, 9500, aa, on the same chain",
+        "98, 9500, bb, 2 different tips",
+        "50, 9499, aa, 2 different tips"
+    })
+    void shouldTellANodeThatIsAFewBlocksBehindFromASplit(int height, long millis, String tip, String verdict)
+            throws IOException {
         HttpServer nodes = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-        String status = "{\"height\":%d,\"tip\":\"%s\",\"nodeKey\":\"fedcba98\",\"mining\":{}}";
+        String status =
+                "{\"height\":%d,\"tipTimestampMillis\":%d,\"tip\":\"%s\",\"nodeKey\":\"fedcba98\",\"mining\":{}}";
         answer(nodes, "/", "{\"peers\":[]}");
-        answer(nodes, "/behind/status", status.formatted(height, tip.repeat(32)));
-        answer(nodes, "/ahead/status", status.formatted(100, "cc".repeat(32)));
+        answer(nodes, "/behind/status", status.formatted(height, millis, tip.repeat(32)));
+        answer(nodes, "/ahead/status", status.formatted(100, 10_000, "cc".repeat(32)));
         answer(nodes, "/ahead/blocks/100", "{\"hash\":\"" + "cc".repeat(32) + "\",\"transactions\":[]}");
         answer(nodes, "/ahead/blocks/" + height, "{\"hash\":\"" + "aa".repeat(32) + "\",\"transactions\":[]}");
 

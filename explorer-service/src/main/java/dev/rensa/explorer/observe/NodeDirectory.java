@@ -36,8 +36,10 @@ public final class NodeDirectory {
      */
     static final long NETWORK_TIMEOUT_MILLIS = 60_000;
 
-    /** How far the own node may be behind and still be asked first: two seconds of the fastest chain. */
+    /** The own node is still asked first while it is so many blocks behind, or lacks only the blocks of this time. */
     private static final long MAX_OWN_LAG_BLOCKS = 20;
+
+    private static final long MAX_OWN_LAG_MILLIS = 2_000;
 
     private final LongSupplier clock;
     private final Map<String, Entry> byIdentity = new LinkedHashMap<>();
@@ -243,7 +245,8 @@ public final class NodeDirectory {
         StatusView status = view.report().orElseThrow().status();
         return StatusView.QUORUM.equals(status.consensus())
                 && status.ready()
-                && head(best).height() - status.height() <= MAX_OWN_LAG_BLOCKS;
+                && (head(best).height() - status.height() <= MAX_OWN_LAG_BLOCKS
+                        || head(best).timestampMillis() - status.tipTimestampMillis() <= MAX_OWN_LAG_MILLIS);
     }
 
     /** The best head that a reachable node of the followed network has. */

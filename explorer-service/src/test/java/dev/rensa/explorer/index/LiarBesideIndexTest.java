@@ -34,6 +34,8 @@ import org.junit.jupiter.api.RepetitionInfo;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The explorer watches an honest node and one that changes its answers. The chain has coins and assets. */
 @Tag("simulation")
@@ -162,6 +164,20 @@ class LiarBesideIndexTest {
         assertThat(new TestWatch(honest, disguised).directory().ownFirst())
                 .map(NodeView::name)
                 .containsExactly("node-2", "node-1");
+    }
+
+    @ParameterizedTest(name = "with 50 more blocks, {0} ms apart, {1} is asked first")
+    @CsvSource({"40, node-2", "41, node-1"})
+    void shouldMeasureTheLagOfTheOwnNodeInTimeWhereBlocksAreFast(long spacingMillis, String first) {
+        TestChain longer = CHAIN;
+        for (int block = 0; block < 50; block++) {
+            longer = longer.withAt(longer.tip().header().timestampMillis() + spacingMillis);
+        }
+        disguised.have(longer);
+
+        assertThat(new TestWatch(honest, disguised).directory().ownFirst())
+                .map(NodeView::name)
+                .startsWith(first);
     }
 
     private static ObservedNode first(TestWatch watch) {

@@ -82,7 +82,7 @@ final class Ledger {
         this.genesis = genesis;
         this.storage = storage;
         this.headers = headers;
-        this.roots = new StateRoots(storage, work);
+        this.roots = new StateRoots(storage, work, genesis.spacingMillis());
         this.state = new StateStore(storage, roots);
         this.head = head.entry().asHead();
         byte[] base = storage.get(Column.META, BASE_KEY);
@@ -332,7 +332,7 @@ final class Ledger {
         long depth = maxReorganisationDepth;
         if (genesis.quorum().isPresent()) {
             // Final blocks stay. Their records only rebuild the kept states after a restart.
-            depth = Math.min(depth, StateRoots.MAX_KEPT * Math.min(interval, depth));
+            depth = Math.min(depth, StateRoots.ALWAYS_KEPT * Math.min(interval, depth));
         }
         // After a crash the head may return to the last checkpoint, regardless of the limit.
         return Math.max(depth, interval);

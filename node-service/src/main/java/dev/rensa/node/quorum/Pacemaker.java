@@ -5,8 +5,8 @@ import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
 /**
- * Runs a step of the consensus at the first moment when transactions wait and the spacing has passed. The leader then
- * proposes, or the others skip its slot if it is absent. Nobody waits for the next tick. Writer thread only.
+ * Runs a step of the consensus at the first moment when transactions wait and the pause after the last block has
+ * passed. The leader then proposes, or the others skip its slot if it is absent. Nobody waits for the next tick. Writer thread only.
  */
 public final class Pacemaker {
 
@@ -39,7 +39,7 @@ public final class Pacemaker {
 
     /** Runs the validator's part of a step, and plans the next. */
     void around(Runnable validatorStep) {
-        // The spacing can end during the step, or begin again with a final block.
+        // The pause can end during the step, or begin again with a final block.
         boolean wasEarly = millisUntilNewBlock.getAsLong() > 0;
         validatorStep.run();
         long waitMillis = millisUntilNewBlock.getAsLong();

@@ -42,6 +42,12 @@ final class SlotTimer {
     /** How often votes are repeated while there is no progress. */
     private static final long REPEAT_MILLIS = 1_000;
 
+    /** A block with many transactions shows that more are coming, and a larger block costs less for each of them. */
+    private static final long GATHERING_MILLIS_PER_TRANSACTION = 1;
+
+    /** Clients that wait for each payment send nothing more during a pause, so a longer one would limit their rate. */
+    private static final long MAX_GATHERING_MILLIS = 25;
+
     private final long spacingMillis;
     private final long heartbeatMillis;
     private final LongSupplier now;
@@ -64,6 +70,10 @@ final class SlotTimer {
     private final Map<PublicKey, Long> runMillisByLeader = new HashMap<>();
 
     private long lastBlockMillis;
+
+    /** When a new block may be proposed. It never moves back. */
+    private long nextBlockMillis;
+
     private long repeatedMillis;
 
     SlotTimer(Genesis genesis, LongSupplier now) {
@@ -71,17 +81,22 @@ final class SlotTimer {
         this.heartbeatMillis = genesis.quorum().orElseThrow().heartbeatMillis();
         this.now = now;
         this.lastBlockMillis = now.getAsLong();
+        this.nextBlockMillis = lastBlockMillis + spacingMillis;
         this.slotSinceMillis = lastBlockMillis;
         this.repeatedMillis = lastBlockMillis;
     }
 
     /**
-     * A block became final.
+     * A block became final. With a spacing of 10 ms, the next one may follow 11 ms after a block with one transaction,
+     * 20 ms after a block with ten, and 25 ms after a block with fifteen or more.
      *
      * @param proposedMillis when it was proposed. The interval between blocks counts from then
      */
-    void finalized(long proposedMillis) {
+    void finalized(long proposedMillis, int transactions) {
+        long gatheringMillis =
+                Math.min(MAX_GATHERING_MILLIS, spacingMillis + transactions * GATHERING_MILLIS_PER_TRANSACTION);
         lastBlockMillis = proposedMillis;
+        nextBlockMillis = Math.max(nextBlockMillis, proposedMillis + Math.max(spacingMillis, gatheringMillis));
         timeout = Math.max(0, timeout - 1);
         runMillisBySlot.clear();
         slot = 0;
@@ -125,9 +140,9 @@ final class SlotTimer {
         runningSinceMillis = OptionalLong.empty();
     }
 
-    /** What remains of the spacing; 0 if a new block may be proposed. */
+    /** What remains of the pause between blocks; 0 if a new block may be proposed. */
     long millisUntilNewBlock() {
-        return Math.max(0, lastBlockMillis + spacingMillis - now.getAsLong());
+        return Math.max(0, nextBlockMillis - now.getAsLong());
     }
 
     boolean mayProposeAgain() {
@@ -142,7 +157,7 @@ final class SlotTimer {
     boolean hasExpired(Slots slots, boolean isLeaderAbsent) {
         long since = busySinceMillis.orElseGet(now);
         busySinceMillis = OptionalLong.of(since);
-        long begin = slots.undecided().isPresent() ? since : Math.max(since, lastBlockMillis + spacingMillis);
+        long begin = slots.undecided().isPresent() ? since : Math.max(since, nextBlockMillis);
         runningSinceMillis = OptionalLong.of(begin);
         if (isLeaderAbsent) {
             return now.getAsLong() >= begin;

@@ -172,7 +172,8 @@ final class Validator {
         }
         Optional<Candidate> block = candidates.find(reached.tip());
         block.ifPresent(it -> timer.measure(Proposal.of(it.block.header()).slot(), before.validators()));
-        timer.finalized(block.map(it -> it.seenMillis).orElseGet(node::nowMillis));
+        int transactions = block.map(it -> it.block.transactions().size()).orElse(0);
+        timer.finalized(block.map(it -> it.seenMillis).orElseGet(node::nowMillis), transactions);
         tally.moveTo(reached);
         tally.attendance().reached(node.height(), node.nowMillis());
         own.keepOnlyAfter(reached);

@@ -121,7 +121,7 @@ final class GenesisCommand implements Callable<Integer> {
     @Option(
             names = "--interval",
             description = "minimum time between blocks in milliseconds, up to a day (default: ${DEFAULT-VALUE})")
-    private long intervalMillis = 100;
+    private long intervalMillis = QuorumRules.DEFAULT_SPACING_MILLIS;
 
     @Option(
             names = "--heartbeat",

@@ -11,8 +11,8 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Keeps states readable while peers download them. With ten blocks per second the chain drops a state within minutes,
- * and a large ledger can take longer to download. Writer thread only, except for {@link #find}.
+ * Keeps states readable while peers download them. A busy chain drops a state within minutes, and
+ * a large ledger can take longer to download. Writer thread only, except for {@link #find}.
  */
 final class HeldStates {
 

@@ -141,7 +141,7 @@ class SetupCommandsTest {
         Genesis genesis = genesis("network");
         assertThat(genesis.name()).isEqualTo("Café points");
         assertThat(genesis.coinSymbol()).isEqualTo("CAFP");
-        assertThat(genesis.spacingMillis()).isEqualTo(100);
+        assertThat(genesis.spacingMillis()).isEqualTo(10);
         assertThat(genesis.checkpointInterval()).isEqualTo(1_000);
         assertThat(genesis.quorum().orElseThrow().validators().keys()).containsExactlyElementsOf(keys("network"));
         assertThat(genesis.allocations()).containsExactly(new Allocation(owner("network"), Amount.ofCoins("2500.5")));

@@ -1,6 +1,7 @@
 package dev.rensa.node.simulation;
 
 import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.protocol.genesis.QuorumRules;
 import dev.rensa.protocol.transaction.Transaction;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,8 +16,8 @@ final class Customers {
     /** They are the first accounts of {@link Money}. The other funded ones are free for other roles. */
     static final int COUNT = 4;
 
-    /** Two payments per block, so that no leader is ever idle. */
-    private static final long PAUSE_MILLIS = 50;
+    /** At least one payment per block, so that no leader is ever idle. */
+    private static final long PAUSE_MILLIS = QuorumRules.DEFAULT_SPACING_MILLIS;
 
     /** All seeds of a genesis send the same payments, so each is signed once. */
     private static final Map<List<Object>, Transaction> SIGNED = new ConcurrentHashMap<>();

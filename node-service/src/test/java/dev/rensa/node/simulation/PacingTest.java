@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rensa.protocol.crypto.PrivateKey;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A payment waits for the spacing and for messages, and for nothing else. All times are simulated. */
 class PacingTest {
@@ -53,6 +55,28 @@ class PacingTest {
 
         for (int turn = 0; turn < 8; turn++) {
             assertThat(millisUntilFinal(world)).isLessThanOrEqualTo(SPACING_MILLIS + ROUND_MILLIS);
+        }
+    }
+
+    /** The validators are so close that a block is final before the pause after it ends. */
+    @ParameterizedTest(name = "a payment every {0} ms gives {1} to {2} blocks per second")
+    @CsvSource({"50, 19, 21", "12, 80, 85", "2, 45, 55", "1, 36, 41"})
+    void shouldGatherASteadyStreamIntoLargerBlocks(long everyMillis, long least, long most) {
+        World world = World.atDefaultSpacing(1, 4, 1 << 20).backgroundTakes(1);
+        world.network().mesh().latency(1, 1).start();
+        world.addNodes(4).runFor(5_000);
+        stream(world, everyMillis, 200);
+        long height = world.nodes().getFirst().height();
+
+        stream(world, everyMillis, 1_000);
+
+        assertThat(world.nodes().getFirst().height() - height).isBetween(least, most);
+    }
+
+    private static void stream(World world, long everyMillis, long forMillis) {
+        for (long millis = 0; millis < forMillis; millis += everyMillis) {
+            pay(world);
+            world.runFor(everyMillis);
         }
     }
 

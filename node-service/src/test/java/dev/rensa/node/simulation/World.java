@@ -99,14 +99,14 @@ final class World {
         return new World(seed, new Money(MAX_BLOCK_BYTES, new QuorumRules(firstNodes(count), 20_000, rules)));
     }
 
-    /** Validators with the defaults of a new genesis: rules 2, ten blocks a second, and one a minute when idle. */
+    /** Validators with the defaults of a new genesis: rules 2, the shortest usual spacing, and a block a minute when idle. */
     static World atDefaultSpacing(long seed, int count) {
         return atDefaultSpacing(seed, count, MAX_BLOCK_BYTES);
     }
 
     static World atDefaultSpacing(long seed, int count, int maxBlockBytes) {
         QuorumRules rules = new QuorumRules(firstNodes(count), 60_000, RulesVersion.ASSETS);
-        return new World(seed, new Money(maxBlockBytes, rules, 100)).backgroundTakes(3);
+        return new World(seed, new Money(maxBlockBytes, rules, QuorumRules.DEFAULT_SPACING_MILLIS)).backgroundTakes(3);
     }
 
     private static Validators firstNodes(int count) {

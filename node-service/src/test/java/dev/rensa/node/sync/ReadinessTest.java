@@ -25,7 +25,7 @@ class ReadinessTest {
     private long firstMissing = OWN_BLOCKS + 1;
 
     @ParameterizedTest
-    @CsvSource({"5000, 20", "100, 50"})
+    @CsvSource({"5000, 20", "100, 50", "10, 500", "1, 500"})
     void shouldStayReadyWhileBlocksOfTheMomentAreOnTheirWay(long spacingMillis, int blocks) {
         readiness = new Readiness(spacingMillis);
 
@@ -41,7 +41,7 @@ class ReadinessTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"5000, 2", "100, 10"})
+    @CsvSource({"5000, 2", "100, 10", "10, 100"})
     void shouldBecomeReadyOnlyCloseToTheBestPeer(long spacingMillis, int blocks) {
         readiness = new Readiness(spacingMillis);
         update(2 * OWN_BLOCKS);

@@ -12,7 +12,7 @@ import java.util.SequencedMap;
 public final class TrackedBlocks {
 
     /** Several seconds of the fastest chain. The books take the blocks once a second. */
-    private static final int MAX_BLOCKS = 200;
+    private static final int MAX_BLOCKS = 1_000;
 
     private static final long MAX_BYTES = 4 * 1024 * 1024;
 

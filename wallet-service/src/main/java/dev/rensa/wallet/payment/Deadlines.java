@@ -18,14 +18,17 @@ public record Deadlines(Duration validFor, @Nullable Integer validBlocks, Clock 
     /** About 80 minutes on the development network. */
     private static final int BLOCKS_WHERE_MINED = 1000;
 
-    /** The last valid height of a transfer of coins. A quorum network cannot pass it before the time is over. */
+    /**
+     * The last valid height of a transfer of coins. A quorum network cannot pass it before the time is over. Only honest
+     * leaders keep the spacing, and fewer than a third are malicious, so there can be half as many blocks again.
+     */
     long lastHeight(Network network, long height) {
         if (validBlocks != null) {
             return height + validBlocks;
         }
         return height
                 + (network.isQuorum()
-                        ? Math.ceilDiv(validFor.toMillis(), network.spacingMillis())
+                        ? Math.ceilDiv(3 * validFor.toMillis(), 2 * network.spacingMillis())
                         : BLOCKS_WHERE_MINED);
     }
 

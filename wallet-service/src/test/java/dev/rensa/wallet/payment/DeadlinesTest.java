@@ -42,7 +42,7 @@ class DeadlinesTest {
             mining.refresh();
 
             assertThat(deadline(bench.nodes(), wallet, null, null))
-                    .containsExactly(36_002L, clock.millis() + 3_600_000);
+                    .containsExactly(54_002L, clock.millis() + 3_600_000);
             assertThat(deadline(bench.nodes(), wallet, null, 7L)).containsExactly(7L, 0L);
             assertThat(deadline(bench.nodes(), wallet, 50, null)).containsExactly(52L, 0L);
             assertThat(deadline(mining, wallet, null, null)).containsExactly(1_000L, 0L);

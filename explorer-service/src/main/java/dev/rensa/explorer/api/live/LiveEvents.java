@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LiveEvents {
 
-    /** Events kept for clients that come back: half a minute of four nodes at ten blocks per second. */
-    static final int MAX_KEPT = 2_000;
+    /** Events kept for clients that come back: half a minute of four nodes at a hundred blocks per second. */
+    static final int MAX_KEPT = 20_000;
 
     /** Maximum number of clients at once. */
     static final int MAX_CLIENTS = 512;

@@ -20,4 +20,7 @@ public record QuorumRules(Validators validators, long heartbeatMillis, int rules
 
     /** Every block has this target, the easiest. Each has the work 1, so that work counts blocks. */
     public static final CompactTarget TARGET = CompactTarget.of(0x2100ffff);
+
+    /** The least time between the blocks of a new network. It bounds the disk space and the processor time of blocks. */
+    public static final long DEFAULT_SPACING_MILLIS = 10;
 }

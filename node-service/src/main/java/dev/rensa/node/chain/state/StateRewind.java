@@ -62,7 +62,7 @@ final class StateRewind {
             long lowest,
             BucketRoots roots,
             BitSet touched) {
-        for (int i = 0; i < StateRoots.MAX_KEPT; i++) {
+        for (int i = 0; i < StateRoots.ALWAYS_KEPT; i++) {
             snapshots.add(storage.snapshot());
         }
         this.store = snapshots.getFirst();

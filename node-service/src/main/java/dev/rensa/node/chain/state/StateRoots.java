@@ -23,8 +23,17 @@ import org.jspecify.annotations.Nullable;
  * <p>Owned by the writer thread, except for {@link #find} and {@link #kept}.
  */
 public final class StateRoots {
-    /** States that stay readable: the two newest that a header commits to, and the one that waits for its header. */
-    public static final int MAX_KEPT = 3;
+    /**
+     * States that stay readable on every network, also after a restart: the two newest that a header commits to, and the
+     * one that waits for its header.
+     */
+    public static final int ALWAYS_KEPT = 3;
+
+    /** With this spacing, one interval of a usual genesis takes 100 s. That is enough to download a state. */
+    private static final long SLOW_SPACING_MILLIS = 100;
+
+    /** Each costs up to 2 MiB of memory, and disk space for the entries that were overwritten since. */
+    private static final int MAX_FURTHER_KEPT = 9;
 
     /**
      * A few hundred payments change all pages of bucket roots, 2 MiB on a large ledger. More bytes than this are stored
@@ -36,6 +45,7 @@ public final class StateRoots {
 
     private final ChainStorage storage;
     private final BackgroundWork work;
+    private final int maxKept;
 
     /** The bucket roots of the last computed state. */
     private BucketRoots roots;
@@ -63,7 +73,10 @@ public final class StateRoots {
     /** One root to be computed: the state, and what is touched since the state before it. */
     private record Job(BlockHash block, long height, StorageSnapshot state, BitSet buckets, long endRow) {}
 
-    public StateRoots(ChainStorage storage, BackgroundWork work) {
+    /** A network with a shorter spacing keeps more states, so that a download has the same time. */
+    public StateRoots(ChainStorage storage, BackgroundWork work, long spacingMillis) {
+        this.maxKept =
+                ALWAYS_KEPT + Math.clamp(Math.ceilDiv(SLOW_SPACING_MILLIS, spacingMillis) - 1, 0, MAX_FURTHER_KEPT);
         this.storage = storage;
         this.work = work;
         BucketTable.Stored stored = BucketTable.load(storage);
@@ -196,7 +209,7 @@ public final class StateRoots {
     }
 
     private void keepBehindNewer(CheckpointState state) {
-        if (newest.size() < MAX_KEPT && (newest.isEmpty() || newest.getLast().height() > state.height())) {
+        if (newest.size() < maxKept && (newest.isEmpty() || newest.getLast().height() > state.height())) {
             newest.addLast(state);
             kept = List.copyOf(newest);
         } else {
@@ -210,7 +223,7 @@ public final class StateRoots {
             newest.removeFirst().release();
         }
         newest.addFirst(state);
-        while (newest.size() > MAX_KEPT) {
+        while (newest.size() > maxKept) {
             newest.removeLast().release();
         }
         kept = List.copyOf(newest);

@@ -27,6 +27,8 @@ import java.util.Random;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class StateRootTest {
     private static final long NOW = TestNetwork.START_MILLIS + 1_000_000_000L;
@@ -56,7 +58,7 @@ class StateRootTest {
         Random random = new Random(seed);
         InMemoryStorage storage = new InMemoryStorage();
         SortedMap<PublicKey, Account> accounts = new TreeMap<>();
-        StateRoots roots = new StateRoots(storage, BackgroundWork.AT_ONCE);
+        StateRoots roots = new StateRoots(storage, BackgroundWork.AT_ONCE, 100);
         for (int round = 0; round < 20; round++) {
             SortedMap<PublicKey, Account> changes = new TreeMap<>();
             for (int i = 0; i < 200; i++) {
@@ -73,7 +75,7 @@ class StateRootTest {
             accounts.putAll(changes);
             accounts.values().removeIf(Account::isEmpty);
             if (round % 3 == 2) {
-                roots = new StateRoots(storage, BackgroundWork.AT_ONCE);
+                roots = new StateRoots(storage, BackgroundWork.AT_ONCE, 100);
             }
 
             BlockHash block = block(round);
@@ -83,6 +85,18 @@ class StateRootTest {
         }
     }
 
+    @ParameterizedTest(name = "a spacing of {0} ms keeps {1} states")
+    @CsvSource({"5000, 3", "100, 3", "50, 4", "10, 12", "1, 12"})
+    void shouldKeepMoreStatesWhereBlocksComeFaster(long spacingMillis, int states) {
+        StateRoots roots = new StateRoots(new InMemoryStorage(), BackgroundWork.AT_ONCE, spacingMillis);
+
+        for (int height = 1; height <= 20; height++) {
+            roots.request(block(height), height);
+        }
+
+        assertThat(roots.kept()).hasSize(states);
+    }
+
     @Test
     void shouldStoreManyPagesRarelyAndStayRightAcrossARestart() {
         InMemoryStorage storage = new InMemoryStorage();
@@ -90,12 +104,12 @@ class StateRootTest {
         for (int bucket = 0; bucket < StateRoots.CHEAP_PAGES_BYTES / Hash.LENGTH; bucket++) {
             accounts.put(key("%04x".formatted(bucket)), new Account(Amount.ofMon(1), 0));
         }
-        StateRoots roots = new StateRoots(storage, BackgroundWork.AT_ONCE);
+        StateRoots roots = new StateRoots(storage, BackgroundWork.AT_ONCE, 100);
         change(storage, roots, accounts);
         roots.request(block(1), 1);
         assertThat(BucketTable.load(storage).roots().stateRoot().toHex()).isEqualTo(EMPTY_ROOT);
 
-        StateRoots restarted = new StateRoots(storage, BackgroundWork.AT_ONCE);
+        StateRoots restarted = new StateRoots(storage, BackgroundWork.AT_ONCE, 100);
         restarted.request(block(2), 2);
         accounts.put(key("ffff"), new Account(Amount.ofMon(2), 0));
         change(storage, restarted, accounts.tailMap(key("ffff")));
@@ -189,7 +203,7 @@ class StateRootTest {
 
     private static Hash computedRoot(SortedMap<PublicKey, Account> accounts) {
         InMemoryStorage storage = new InMemoryStorage();
-        StateRoots roots = new StateRoots(storage, BackgroundWork.AT_ONCE);
+        StateRoots roots = new StateRoots(storage, BackgroundWork.AT_ONCE, 100);
         change(storage, roots, accounts);
         roots.request(block(1), 1);
         return roots.find(block(1)).orElseThrow();

@@ -94,6 +94,15 @@ class PlainPrometheusTest {
         test(List.of(firing("alertname=\"RensaPaymentsStalled\"", 0, explorer)));
     }
 
+    @Test
+    void shouldLetTheIndexLagByTheBlocksOfSomeSeconds() throws IOException, InterruptedException {
+        var explorer = List.of(
+                series("explorer", "rensa_explorer_index_lag_blocks", "200+0x180"),
+                series("explorer", "rensa_explorer_index_height", "0+2700x180"));
+
+        test(List.of(firing("alertname=\"RensaExplorerLagging\"", 0, explorer)));
+    }
+
     private static Map<String, String> series(String target, String name, String values) {
         String start = name.contains("{") ? name.replace('}', ',') : name + "{";
         return Map.of("series", start + LABELS.get(target) + "}", "values", values);

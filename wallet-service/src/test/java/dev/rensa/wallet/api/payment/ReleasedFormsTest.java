@@ -44,6 +44,7 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HexFormat;
@@ -218,7 +219,8 @@ class ReleasedFormsTest {
     private CoinReader reader() {
         Nodes nodes = bench.nodes();
         return new CoinReader(
-                nodes, new CoinPreparer(nodes, new AccountViews(nodes, clock), new Fees(nodes, clock), deadlines()));
+                nodes,
+                new CoinPreparer(nodes, new AccountViews(nodes, clock), new Fees(nodes, clock), coinDeadlines()));
     }
 
     private AssetRequestReader requests() {
@@ -235,6 +237,11 @@ class ReleasedFormsTest {
                 new Fees(nodes, clock),
                 deadlines());
         return new AssetRequestReader(nodes, new AssetLookup(assets), preparer, refunds);
+    }
+
+    /** The height and the time of the samples. Release 0.3 added no margin for malicious leaders to the height. */
+    private Deadlines coinDeadlines() {
+        return new Deadlines(Duration.ofMinutes(40), null, Clock.offset(clock, Duration.ofMinutes(20)));
     }
 
     private Deadlines deadlines() {
