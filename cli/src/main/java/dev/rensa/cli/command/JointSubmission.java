@@ -15,7 +15,7 @@ import java.util.List;
 /** Submits a proposal, and turns its outcome into sentences and an exit status. */
 record JointSubmission(Proposal proposal, List<String> restores, NodeSession session) {
 
-    private static final String REPEAT = " Submit it again, which is safe. Do not propose it anew.";
+    private static final String REPEAT = " Submit it again, which is safe. Do not make a new proposal.";
 
     void run(Duration patience) {
         Submission submission = submit(patience);
@@ -42,7 +42,7 @@ record JointSubmission(Proposal proposal, List<String> restores, NodeSession ses
                         "unknown-outcome",
                         "The account has used " + nonce + ", perhaps for this proposal, but the node has not proven"
                                 + " for what. Look at " + proposal.account().address() + " in the explorer, or repeat"
-                                + " this with a longer --timeout or another --node-url. Do not propose it anew.");
+                                + " this with a longer --timeout or another --node-url. Do not make a new proposal.");
         };
         ProvenPayment proof = submission.proof().orElseThrow();
         Terminal terminal = session.terminal();
@@ -105,7 +105,7 @@ record JointSubmission(Proposal proposal, List<String> restores, NodeSession ses
                         "nonce-used",
                         "The transaction " + other.transactionId() + paid + " has used " + nonce
                                 + " and WAS carried out."
-                                + " This proposal comes too late, also if it is a cancellation. Check that transaction before you propose anything anew.")
+                                + " This proposal comes too late, also if it is a cancellation. Check that transaction before you make a new proposal.")
                 .with("transactionId", other.transactionId());
     }
 

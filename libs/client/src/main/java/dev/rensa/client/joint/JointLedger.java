@@ -65,7 +65,7 @@ public final class JointLedger implements AutoCloseable {
 
     /**
      * Gives a signed proposal to the node, and waits until its nonce is used for good. Any number of calls, with any
-     * signers, carry it out at most once. After a failure, call it again: never propose the payment anew.
+     * signers, carry it out at most once. After a failure, call it again: do not make a new proposal.
      *
      * @throws JointException if it has too few signatures
      * @throws dev.rensa.client.error.RefusalException if the node refuses it now. Its signatures stay valid
