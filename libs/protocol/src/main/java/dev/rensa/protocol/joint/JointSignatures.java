@@ -4,7 +4,6 @@ import dev.rensa.protocol.codec.ByteReader;
 import dev.rensa.protocol.codec.ByteWriter;
 import dev.rensa.protocol.codec.MalformedException;
 import dev.rensa.protocol.crypto.PrivateKey;
-import dev.rensa.protocol.crypto.Schnorr;
 import dev.rensa.protocol.crypto.Signature;
 import dev.rensa.protocol.crypto.SignatureVerifier;
 import dev.rensa.protocol.verdict.RejectionReason;
@@ -108,11 +107,6 @@ public record JointSignatures(JointPolicy policy, int signerBits, List<Signature
     }
 
     /** R-J4: each signature is valid for its key. */
-    public boolean areValidFor(byte[] digest32) {
-        return areValidFor(digest32, Schnorr::verify);
-    }
-
-    /** The same with the given verifier. */
     public boolean areValidFor(byte[] digest32, SignatureVerifier verifier) {
         List<SignerKey> signers = signers();
         return IntStream.range(0, signers.size())

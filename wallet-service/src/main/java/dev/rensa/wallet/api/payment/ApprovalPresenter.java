@@ -14,7 +14,7 @@ import java.util.Objects;
 final class ApprovalPresenter {
 
     /** The {@code kind} of an approval that has operations. */
-    static final String ASSETS = "assets";
+    private static final String ASSETS = "assets";
 
     private final ApprovalBodies bodies;
 
