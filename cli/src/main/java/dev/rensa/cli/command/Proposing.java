@@ -68,11 +68,14 @@ public final class Proposing {
     }
 
     void take(String id, BigDecimal amount, @Nullable String symbol) {
-        HoldOptions.Symbols symbols = symbols(account.read(session.terminal()));
-        endHold(order -> Optional.ofNullable(symbol)
-                .flatMap(it -> symbols.apply(amount, it))
-                .map(quantity -> order.take(id, quantity))
-                .orElseGet(() -> order.take(id, Coins.of(amount))));
+        JointAccount payee = account.read(session.terminal());
+        refuseMemo();
+        propose(
+                payee,
+                order -> Optional.ofNullable(symbol)
+                        .flatMap(it -> symbols(payee).apply(amount, it))
+                        .map(quantity -> order.take(id, quantity))
+                        .orElseGet(() -> order.take(id, Coins.of(amount))));
     }
 
     private static HoldOptions.Symbols symbols(JointAccount payer) {
@@ -81,12 +84,16 @@ public final class Proposing {
                 : Optional.of(ProposeCommands.quantity(amount, symbol));
     }
 
-    /** Takes or releases a hold. */
+    /** Accepts or releases a hold. */
     void endHold(Function<ProposalOrder, Proposal> content) {
+        refuseMemo();
+        propose(account.read(session.terminal()), content);
+    }
+
+    private void refuseMemo() {
         if (!memo.isEmpty()) {
             throw CommandFailure.usage("Every operation on a hold has the memo of that hold, so it takes no --memo.");
         }
-        propose(account.read(session.terminal()), content);
     }
 
     void cancel(Path file) {
