@@ -11,7 +11,7 @@ import { labelOf } from "../names.js";
 import { symbol } from "../network.js";
 import { offerRecipients, readRecipient } from "../recipients.js";
 import { holdOrderOf, requireHolds } from "./order.js";
-import { durationText, expiryText } from "./terms.js";
+import { DAY_SECONDS, durationText, expiryText } from "./terms.js";
 
 /**
  * @import { OrderParts, Schemas } from "./order.js"
@@ -32,7 +32,6 @@ import { durationText, expiryText } from "./terms.js";
  */
 
 const MAX_MEMO_BYTES = 64;
-const DAY_SECONDS = 86_400;
 const DURATIONS = [600, 3600, DAY_SECONDS, 3 * DAY_SECONDS, 7 * DAY_SECONDS, 14 * DAY_SECONDS, 30 * DAY_SECONDS];
 
 /**

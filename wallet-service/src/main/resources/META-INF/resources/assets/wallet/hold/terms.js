@@ -13,7 +13,7 @@ import { symbol } from "../network.js";
  * @typedef {"payer" | "payee"} Role
  */
 
-const DAY_SECONDS = 86_400;
+export const DAY_SECONDS = 86_400;
 const HOUR_SECONDS = 3600;
 
 /**
