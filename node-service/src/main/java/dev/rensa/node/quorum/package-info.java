@@ -7,8 +7,8 @@
 /// Proposing a block again has the same effect on the votes as an empty block on top of it.
 ///
 /// **An exhaustive search tests the voting rules on these classes,** and not on a model of them. The forks that it
-/// found
-/// lay in details of `VotingPermit` and `OwnVotes` that a model would leave out (docs/reference/voting-search.md).
+/// found lay in details of `VotingPermit` and `OwnVotes` that a model would leave out
+/// (docs/reference/voting-search.md).
 ///
 /// **The rest of the node sees only final blocks.** {@link dev.rensa.node.quorum.QuorumNode} stands between the
 /// connections and the node. It runs the votes and hands final blocks on. Sync, relay and snapshots work as on other

@@ -74,9 +74,8 @@ public class HistoryCsv {
             Address other = new Address(prefix, out ? coins.recipient() : coins.sender());
             return List.of(row(mined, kind, other, coins.amount().mon(), fee, coins.memo()));
         }
-        // The fee of operations is a payment of 0 to the sender itself. The coins of holds have their own directions
-        // and
-        // a sign, so that no program takes them for payments.
+        // The fee of operations is a payment of 0 to the sender itself. The coins of holds have their own
+        // directions and a sign, so that no program takes them for payments.
         Stream<String> own = out ? Stream.of(row(mined, kind, new Address(prefix, key), 0, fee, "")) : Stream.empty();
         return Stream.concat(
                         own,

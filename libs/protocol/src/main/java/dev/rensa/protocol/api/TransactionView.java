@@ -15,8 +15,8 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A transaction and its state. One of version 2 moves no coins except its fee. Its {@code amount} and
- * {@code validUntil} are 0, its {@code recipient} is the sender, and its {@code memo} is empty.
+ * A transaction and its state. One of version 2 moves no coins except its fee, and those of holds. Its
+ * {@code amount} and {@code validUntil} are 0, its {@code recipient} is the sender, and its {@code memo} is empty.
  *
  * @param networkId first four bytes of block 0's hash, eight hexadecimal digits
  * @param amount in mon

@@ -6,7 +6,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A BIP-340 signature: 64 immutable bytes, of which the first half is the x coordinate of the nonce point and the
- * second half the scalar. Whether the numbers are in range is checked when the signature is verified.
+ * second half the scalar. A joint account's ECDSA signature has the same form. Whether the numbers are in range is
+ * checked when the signature is verified.
  */
 public final class Signature {
 

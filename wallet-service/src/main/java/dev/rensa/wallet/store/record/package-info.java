@@ -11,8 +11,7 @@
 /// guards all idempotency keys, and no work is left for later.
 ///
 /// **An event never changes.** Code that changes a value which events show must keep the former value, as `PaidPlan`
-/// and
-/// the columns `received.watcher_…` do.
+/// and the columns `received.watcher_…` do.
 ///
 /// **Hashes, keys and ids are bytes.** The other tables have them as hexadecimal text. A join converts them with
 /// `unhex`
