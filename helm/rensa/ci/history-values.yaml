@@ -12,9 +12,9 @@ node:
   history:
     window: 30d
     keepAll: [4]
-    allBlocksSize: 240Gi
+    allBlocksSize: 320Gi
   persistence:
-    size: 20Gi
+    size: 30Gi
 wallet:
   masterSecret:
     existingSecret: points-wallet

@@ -78,7 +78,7 @@ class ChartHistoryTest {
         Manifest verify = offered(HISTORY.objects(), "verify").getFirst();
         KubernetesModel.parse(verify);
 
-        assertThat(List.of(claim, verify)).map(ChartHistoryTest::storage).containsOnly("240Gi");
+        assertThat(List.of(claim, verify)).map(ChartHistoryTest::storage).containsOnly("320Gi");
         assertThat(claim.at("/metadata/annotations/helm.sh~1resource-policy").asText())
                 .isEqualTo("keep");
         assertThat(restore).map(Manifest::tree).contains(claim.tree());
@@ -86,7 +86,7 @@ class ChartHistoryTest {
                         HISTORY.object("StatefulSet", "rensa-node"),
                         Scenario.find(restore, "PersistentVolumeClaim", "data-rensa-node-0")))
                 .map(ChartHistoryTest::storage)
-                .containsOnly("20Gi");
+                .containsOnly("30Gi");
     }
 
     @Test

@@ -69,7 +69,7 @@ class SizingTest {
                 .filter(row -> row.getFirst().equals(volume))
                 .findFirst()
                 .orElseThrow();
-        long perSecond = rate * Long.parseLong(bytes.get(1)) + Math.min(rate, 10) * Long.parseLong(bytes.get(2));
+        long perSecond = rate * Long.parseLong(bytes.get(1)) + Math.min(rate, 100) * Long.parseLong(bytes.get(2));
         return perSecond * 86_400 / GIB;
     }
 
