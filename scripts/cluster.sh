@@ -7,13 +7,11 @@ CLUSTER_RELEASED_QUORUM=a892541d
 # The last release whose links between nodes are not encrypted by default. ./rensa test upgrade replaces its validators too.
 CLUSTER_RELEASED_PLAIN=105ee3c9
 # The last release, which .ci/rehearsal and ./rensa test upgrade start from.
-CLUSTER_RELEASED_LAST=41891b9b
-# The release before the last one. Its nodes still work as peers, but wallet and explorer refuse them.
-CLUSTER_RELEASED_BEFORE_LAST=79968f20
+CLUSTER_RELEASED_LAST=85079294
+# The release before the last one. Its nodes still work as peers, but wallet and explorer refuse them. Its wallet's payments need a conversion.
+CLUSTER_RELEASED_BEFORE_LAST=41891b9b
 # The first release with tills. ./rensa test upgrade converts its database while its wallet runs.
 CLUSTER_RELEASED_SALES=12932791
-# The last release whose validators vote for blocks in the first slot of a network. ./rensa test upgrade replaces them too.
-CLUSTER_RELEASED_VOTING=85079294
 CLUSTER_TAG=cluster-test
 
 cluster_test() {
@@ -76,13 +74,12 @@ upgrade_test() {
     upgrade_build "$CLUSTER_RELEASED_PLAIN" node-service
     upgrade_build "$CLUSTER_RELEASED_BEFORE_LAST" node-service
     upgrade_build "$CLUSTER_RELEASED_LAST" node-service
-    upgrade_build "$CLUSTER_RELEASED_VOTING" node-service
+    upgrade_build "$CLUSTER_RELEASED_BEFORE_LAST" wallet-service
     upgrade_build "$CLUSTER_RELEASED_LAST" wallet-service
     upgrade_build "$CLUSTER_RELEASED_SALES" wallet-service
     set -- -Dit.tags=cluster "-Dreleased.last.checkout=$home/released/$CLUSTER_RELEASED_LAST" \
         "-Dreleased.before-last.checkout=$home/released/$CLUSTER_RELEASED_BEFORE_LAST" \
         "-Dreleased.plain.checkout=$home/released/$CLUSTER_RELEASED_PLAIN" \
-        "-Dreleased.voting.checkout=$home/released/$CLUSTER_RELEASED_VOTING" \
         "-Dreleased.sales.checkout=$home/released/$CLUSTER_RELEASED_SALES" "$@"
     test_named MixedReleasesIT "$@"
     test_named MixedReplicasIT "$@"

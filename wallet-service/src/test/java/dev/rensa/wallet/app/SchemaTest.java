@@ -76,7 +76,7 @@ class SchemaTest {
 
     /** Only migration 89 takes tables away, after it has shut older releases out. */
     @ParameterizedTest
-    @CsvSource({"44, 88", "46, 88", "70, 88", "76, 88", "86, 88", "87, 88", "89, latest"})
+    @CsvSource({"44, 88", "46, 88", "70, 88", "76, 88", "86, 88", "87, 88", "89, latest", "90, latest"})
     void shouldTakeNothingFromTheReleasedVersion(String lastReleasedMigration, String target) throws SQLException {
         flyway().target(lastReleasedMigration).load().migrate();
         TableColumns released = new TableColumns(source());

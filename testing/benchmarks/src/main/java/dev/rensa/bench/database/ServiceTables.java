@@ -39,12 +39,6 @@ public record ServiceTables(String url) {
         return with(sql -> sql.number(query));
     }
 
-    public boolean has(String table) {
-        String query =
-                isSqlite() ? "SELECT 1 FROM sqlite_schema WHERE name = ?" : "SELECT 1 WHERE to_regclass(?) IS NOT NULL";
-        return with(sql -> sql.number(query, table)) == 1;
-    }
-
     /** Waits until a wallet's books have a block. */
     public void awaitBooks(long height) {
         awaitZero("the books are current", "SELECT 1 WHERE (SELECT MAX(height) FROM book_block) < " + height);

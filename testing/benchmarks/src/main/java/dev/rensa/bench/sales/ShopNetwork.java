@@ -69,7 +69,6 @@ final class ShopNetwork implements AutoCloseable {
         distant =
                 postgres.filter(_ -> variant == Variant.DISTANT).map(server -> new DistantPostgres(server, directory));
         distant.ifPresent(server -> settings.putAll(server.settings("wallet")));
-        settings.putAll(BaselinePacking.AT_ONCE);
         tables = postgres.map(BenchPostgres::tables)
                 .orElseGet(() -> new ServiceTables("jdbc:sqlite:" + directory.resolve("wallet/wallet.db")));
         Runtime.getRuntime().addShutdownHook(resumeAtExit);
@@ -152,15 +151,12 @@ final class ShopNetwork implements AutoCloseable {
     /** Describes the work that the wallet has left for later. */
     String backlog() {
         long blocks = leadingNode().status().height() - tables.number("SELECT MAX(height) FROM book_block");
-        long unpacked = new BaselinePacking(tables).backlog();
-        return "%,d blocks not in the books".formatted(blocks)
-                + (unpacked == 0 ? "" : ", %,d payments not packed".formatted(unpacked));
+        return "%,d blocks not in the books".formatted(blocks);
     }
 
     /** Waits until the wallet has done that work. */
     void settle() {
         tables.awaitBooks(leadingNode().status().height());
-        new BaselinePacking(tables).awaitEnd();
     }
 
     /** How much the database has grown for each transfer so far. Only for {@link Variant#TRANSFERS}. */
@@ -172,7 +168,6 @@ final class ShopNetwork implements AutoCloseable {
     private long keptBytes() {
         settle();
         Map<String, Long> bytes = tables.bytes();
-        bytes.keySet().removeAll(BaselinePacking.UNPACKED_TABLES);
         bytes.remove("followed_block");
         return bytes.values().stream().mapToLong(Long::longValue).sum();
     }

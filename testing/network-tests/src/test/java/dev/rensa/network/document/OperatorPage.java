@@ -12,7 +12,8 @@ import java.util.regex.Pattern;
 /** A page whose files and commands a test uses as an operator does, in the namespace {@code rensa}. */
 public enum OperatorPage {
     PRODUCTION("docs/operate/production.md"),
-    RESTORE("docs/operate/restore.md");
+    RESTORE("docs/operate/restore.md"),
+    UPGRADES("docs/operate/upgrades.md");
 
     private static final Path ROOT = Path.of(System.getProperty("rensa.root"));
 

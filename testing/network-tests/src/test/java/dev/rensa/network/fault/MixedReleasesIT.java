@@ -64,8 +64,7 @@ class MixedReleasesIT {
     @CsvSource({
         "released.plain.checkout, 2, false",
         "released.before-last.checkout, 3, true",
-        "released.last.checkout, 3, true",
-        "released.voting.checkout, 3, true"
+        "released.last.checkout, 3, true"
     })
     void shouldFormOneNetworkAtEveryStepOfAnUpgradeAndARollback(
             String property, int rules, boolean encrypts, @TempDir Path directory) {
@@ -93,7 +92,7 @@ class MixedReleasesIT {
     @Test
     void shouldMakeAJointPaymentOnceANetworkOf07IsUpgradedAndArmed(@TempDir Path directory)
             throws InvalidReceiptException {
-        prepare("released.voting.checkout", RulesVersion.REFUNDS, true, directory);
+        prepare("released.last.checkout", RulesVersion.REFUNDS, true, directory);
         FundedAccount treasury = FundedAccount.joint(0, 2, 3);
         PublicKey payee = new FundedAccount(-2).publicKey();
         BlockHash hash = genesis.networkHash();

@@ -2,6 +2,7 @@ package dev.rensa.network.kubernetes;
 
 import static dev.rensa.network.document.OperatorPage.PRODUCTION;
 import static dev.rensa.network.document.OperatorPage.RESTORE;
+import static dev.rensa.network.document.OperatorPage.UPGRADES;
 import static dev.rensa.network.kubernetes.Surroundings.MACHINES;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -100,22 +101,28 @@ final class ProductionRelease {
         createClaim("wallet-backup", "{}", MACHINES.primary());
         createClaim("data-rensa-node-" + FOLLOWER, "{app.kubernetes.io/instance: rensa}", Surroundings.MACHINE);
         createClaim(OLD_BACKUPS, "{app.kubernetes.io/instance: rensa}", MACHINES.primary());
-        runReleased(checkout, 2);
+        runReleased(checkout);
     }
 
     /** Installs the last release's chart. Only the rehearsal starts backups of its wallet. */
-    void runReleased(Path checkout, int wallets) {
+    private void runReleased(Path checkout, String... more) {
+        Stream<String> backups = Stream.of(
+                "--set=wallet.backup.existingSecret=wallet-passwords,wallet.backup.existingClaim=" + OLD_BACKUPS,
+                "--set=wallet.backup.schedule=@yearly");
         install(
                 "released",
                 checkout.getFileName().toString(),
-                "--set=wallet.replicas=" + wallets,
-                "--set=wallet.backup.existingSecret=wallet-passwords,wallet.backup.existingClaim=" + OLD_BACKUPS,
-                "--set=wallet.backup.schedule=@yearly");
+                Stream.concat(backups, Stream.of(more)).toArray(String[]::new));
+    }
+
+    /** Follows "Roll back" in docs/operate/upgrades.md. */
+    void rollBack(Path checkout) {
+        runReleased(checkout, "--values=" + folder.write("rollback.yaml", UPGRADES.block("ignore-future-migrations")));
     }
 
     /** Uses nothing that the last release's nodes lack, and leaves its wallet's backups alone. */
     void upgradeAsItIs() {
-        install("next", NEXT_TAG, Installation.CONVERT);
+        install("next", NEXT_TAG);
     }
 
     /** Installs the guide's values. The later files adapt them to this cluster. */
@@ -166,12 +173,8 @@ final class ProductionRelease {
         upgrade("--set=node.stopped=true,wallet.replicas=0,explorer.enabled=false");
         String log = RESTORE.run(folder.path(), "job restore");
         RESTORE.run(folder.path(), "job import-" + FOLLOWER);
-        restoreWallet();
-        return log;
-    }
-
-    void restoreWallet() {
         RESTORE.run(folder.path(), "job wallet-restore");
+        return log;
     }
 
     /** The command of the last release has no option for it. The network's hash changes, so it is not pinned. */

@@ -31,11 +31,6 @@ public final class Rehearsal {
     /** The steps keep some validator away for about its ten minutes, so this alert may fire or not. */
     private static final String VALIDATOR_ABSENT = "RensaValidatorAbsent";
 
-    /** Files for later steps, which may run in another process. */
-    private static final String BACKUP_TIME = "time-of-old-backup";
-
-    private static final String KNOWN_DIVERGENCE = "divergence-of-rollback";
-
     private enum Kind {
         /** The later steps need it. */
         SETUP,
@@ -79,7 +74,7 @@ public final class Rehearsal {
                 new Step("install", Kind.SETUP, this::install),
                 new Step("open", Kind.SETUP, this::open),
                 new Step("upgrade", Kind.SELLING, this::backUpAndUpgrade),
-                new Step("rollback", Kind.SELLING, this::rollBack),
+                new Step("rollback", Kind.SELLING, () -> release.rollBack(released)),
                 new Step("upgrade-again", Kind.SELLING, this::upgradeAgain),
                 new Step("switch", Kind.SELLING, () -> PruningNodes.switchRules(release.files())),
                 new Step("cards", Kind.SELLING, () -> business.handOutCards()),
@@ -148,21 +143,13 @@ public final class Rehearsal {
             report.check(name, () -> {
                 fired.addAll(alerts.since(start, "firing"));
                 pending.addAll(alerts.since(start, "pending"));
-                assertThat(fired.stream().filter(alert -> !isOptional(alert, step)))
+                assertThat(fired.stream().filter(alert -> !alert.equals(VALIDATOR_ABSENT)))
                         .as("the alerts that fired")
                         .containsExactlyInAnyOrderElementsOf(step.alerts());
             });
         }
         report.addStep(
                 name, start, sells && business != null ? business.tills() : List.of(), step.alerts(), fired, pending);
-    }
-
-    /** The alert for the wallet's rollback lasts an hour. The step {@code audit} checks that it had no other cause. */
-    private static boolean isOptional(String alert, Step step) {
-        return alert.equals(VALIDATOR_ABSENT)
-                || (alert.equals(DIVERGED)
-                        && !step.name().equals("upgrade")
-                        && !step.alerts().contains(DIVERGED));
     }
 
     private void assertSalesGoOn(Instant start) {
@@ -201,32 +188,16 @@ public final class Rehearsal {
         business.awaitSales();
     }
 
-    /** Unlike in the manual, the tills return before the conversion, so that it finds open payments. */
-    private void backUpAndUpgrade() throws IOException, InterruptedException {
-        business.closeTills();
-        folder.write(BACKUP_TIME, Instant.now().toString());
+    private void backUpAndUpgrade() {
         release.backUpWallet();
-        business.openTills();
         release.upgradeAsItIs();
     }
 
-    /** Follows "Return to 0.6" in docs/operate/upgrades.md. The audit shows that no repeated sale was paid twice. */
-    private void rollBack() throws IOException, InterruptedException {
-        business.closeTills();
-        release.runReleased(released, 0);
-        database.emptyWallet();
-        release.restoreWallet();
-        release.runReleased(released, 1);
-        repeatSales("rollback", Instant.parse(folder.read(BACKUP_TIME)));
-        business.awaitSales();
-        release.runReleased(released, 2);
-    }
-
-    private void repeatSales(String cause, Instant since) throws IOException, InterruptedException {
+    private void repeatSales(Instant since) throws IOException, InterruptedException {
         int repeated = business.tills().stream()
                 .mapToInt(till -> till.repeatSince(since))
                 .sum();
-        report.note("After the %s the tills repeated %d later sales with their old keys.".formatted(cause, repeated));
+        report.note("After the restore the tills repeated %d later sales with their old keys.".formatted(repeated));
         business.openTills();
     }
 
@@ -234,28 +205,19 @@ public final class Rehearsal {
         release.upgradeAsItIs();
         business.awaitSales();
         release.upgrade();
-
-        business.awaitSales();
-        folder.write(KNOWN_DIVERGENCE, lastDivergence());
     }
 
-    /** Empty if there is none, or the wallet does not answer. */
-    private String lastDivergence() {
-        return proxy.get("/wallet/status", release.adminKey())
+    /** False also if the wallet does not answer. */
+    private boolean hasDiverged() {
+        return !proxy.get("/wallet/status", release.adminKey())
                 .at("/reconciliation/lastDivergence/atMillis")
-                .asText();
-    }
-
-    private boolean hasNewDivergence() {
-        String last = lastDivergence();
-        return !last.isEmpty() && !last.equals(folder.read(KNOWN_DIVERGENCE));
+                .asText()
+                .isEmpty();
     }
 
     private void auditAfterFaults() {
         audit("audit");
-        assertThat(hasNewDivergence())
-                .as("the wallet has diverged since the rollback")
-                .isFalse();
+        assertThat(hasDiverged()).as("the wallet has diverged").isFalse();
     }
 
     private void cutPower() {
@@ -298,7 +260,7 @@ public final class Rehearsal {
         release.upgrade("--set=wallet.replicas=1", trustedBlock);
         Instant started = Instant.now();
         report.check("restore", () -> awaitLostSales(chainSaved, walletSaved));
-        repeatSales("restore", walletSaved);
+        repeatSales(walletSaved);
         release.upgrade(trustedBlock);
         business.awaitSales();
         release.awaitScheduledBackups(started);
@@ -316,7 +278,7 @@ public final class Rehearsal {
                         && entry.ended().isBefore(walletSaved))
                 .flatMap(entry -> entry.visit().sales().stream())
                 .toList();
-        NETWORK.await("the wallet has noticed that the chain went back", this::hasNewDivergence);
+        NETWORK.await("the wallet has noticed that the chain went back", this::hasDiverged);
         business.admin().connection().json(HttpCall.of("POST", "restore", "release"));
         NETWORK.await(
                 "the wallet has paid its lost transfers again",

@@ -89,15 +89,6 @@ final class ReplicatedDatabase {
         }
     }
 
-    /** Gives the stopped wallet an empty database. */
-    void emptyWallet() {
-        ask(
-                pod("primary"),
-                "",
-                "DROP DATABASE rensa_wallet WITH (FORCE)",
-                "CREATE DATABASE rensa_wallet OWNER rensa_wallet");
-    }
-
     void destroy() {
         NAMESPACE.kubectl("delete", "pods", "--selector=role in (primary,standby)", "--force");
     }

@@ -66,7 +66,7 @@ class MixedReplicasIT {
     /** Follows "Return to 0.6" in docs/operate/upgrades.md. */
     @Test
     void shouldPayOnceThroughTheConversionAndARollbackFromTheBackup() throws IOException {
-        Path checkout = checkout("released.last.checkout");
+        Path checkout = checkout("released.before-last.checkout");
         ReleasedData data = new ReleasedData("0.6");
         try (PostgresServer converted = PostgresServer.durable();
                 PostgresServer empty = PostgresServer.durable();
@@ -102,11 +102,11 @@ class MixedReplicasIT {
         }
     }
 
-    /** Two replicas start together on the release's database. Then each is replaced, successor first, as in the chart. */
+    /** Two replicas of the last release sell. Each is replaced, successor first, as in the chart. */
     @Test
     void shouldFailNoSaleDuringARollingUpdate() throws IOException, InterruptedException {
         Path checkout = checkout("released.last.checkout");
-        ReleasedData data = new ReleasedData("0.6");
+        ReleasedData data = new ReleasedData("0.7");
         try (PostgresServer postgres = PostgresServer.durable();
                 LocalNetwork network = data.validators(home, ReleasedShop.NODE)) {
             Map<String, String> shared = settingsFor(postgres);
@@ -119,7 +119,7 @@ class MixedReplicasIT {
                 network.start(network.nodes().size());
                 moveData(checkout, network, first);
                 for (LocalWallet replica : List.of(first, second)) {
-                    replica.start();
+                    replica.startFrom(checkout);
                 }
                 tills.add(first);
                 tills.add(second);

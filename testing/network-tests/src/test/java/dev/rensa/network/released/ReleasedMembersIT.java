@@ -41,7 +41,8 @@ class ReleasedMembersIT {
     @ParameterizedTest
     @CsvSource({
         "0.5, 8f6a2bf560a1278a6f51db0d4774063565003afb16c36086692f70e40e1497ca",
-        "0.6, c5df81a540e7f778875a92e55582d2f360e96780890846a05a4ce835b931cd21"
+        "0.6, c5df81a540e7f778875a92e55582d2f360e96780890846a05a4ce835b931cd21",
+        "0.7, 60f4d426d31926ff1a5d3929e5252c9cd5eaa31eb49221919d8b9c50a48ebaee"
     })
     void shouldReadTheFoundersFilesAndAgreeOnABlock(ReleasedData released, String networkHash) throws IOException {
         released.extract("members.tar.xz", home);

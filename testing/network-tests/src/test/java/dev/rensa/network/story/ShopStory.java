@@ -41,7 +41,7 @@ final class ShopStory {
             story.move();
             story.sell();
             story.cancel();
-            story.packAndRestoreTheLedger();
+            story.restoreTheLedger();
             story.restoreTheWallet();
             story.letPointsExpire();
         }
@@ -131,7 +131,7 @@ final class ShopStory {
     }
 
     /** One account makes all lost payments, so that the wallet repeats them in a known order. */
-    private void packAndRestoreTheLedger() throws IOException {
+    private void restoreTheLedger() throws IOException {
         run.transcript().beginChapter("after the ledger's backup");
         ledger.backUp();
         pay(client.payment(Party.CUSTOMER, wallet.address(Party.SHOP)));
@@ -140,8 +140,9 @@ final class ShopStory {
         Instant finalAt = Instant.now();
         review();
 
-        run.transcript().beginChapter("packed");
-        wallet.restartWithPacking(finalAt);
+        run.transcript().beginChapter("restarted");
+        wallet.stop();
+        wallet.start();
         review();
 
         run.transcript().beginChapter("restored ledger");

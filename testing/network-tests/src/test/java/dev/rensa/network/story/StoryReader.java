@@ -140,7 +140,7 @@ final class StoryReader {
         }
     }
 
-    /** Release 0.6 finds no refund by its order number, and no earning by the memo with its shop. */
+    /** The last release finds no refund by its order number, and no earning by the memo with its shop. */
     private static List<String> withoutMarks(List<String> memos) {
         String space = encoded(" ");
         return memos.stream()

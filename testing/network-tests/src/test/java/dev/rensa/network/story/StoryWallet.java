@@ -9,8 +9,6 @@ import dev.rensa.network.released.WalletContent;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.Map;
@@ -19,10 +17,6 @@ import java.util.Map;
 final class StoryWallet implements AutoCloseable {
 
     private static final String PASSPHRASE = "the backup of the story";
-    private static final Duration LEASE = Duration.ofSeconds(5);
-
-    /** Release 0.6 packs no payment that has been final for less than three leases. */
-    private static final Duration PACKING_AGE = LEASE.multipliedBy(3);
 
     private final StoryRun run;
     private final LocalNetwork network;
@@ -42,7 +36,6 @@ final class StoryWallet implements AutoCloseable {
         set("confirmations", "2");
         set("webhooks.allowed-hosts", "127.0.0.1");
         set("resubmit-interval", "1s");
-        set("packing.enabled", "false");
         useEmptyDatabase();
     }
 
@@ -86,22 +79,6 @@ final class StoryWallet implements AutoCloseable {
         service = new LocalWallet(network, "wallet-" + databases, settings);
         service.start(run.program());
         service.awaitReady();
-    }
-
-    /** Release 0.6 then packs the payments that were final at the given time. No answer shows when it has done so. */
-    void restartWithPacking(Instant finalAt) {
-        http().await(
-                        "/status",
-                        "the payments are old enough to be packed",
-                        status -> status.path("timeMillis").asLong()
-                                > finalAt.plus(PACKING_AGE).toEpochMilli());
-        stop();
-        set("packing.enabled", "true");
-        set("packing.after", PACKING_AGE.toString());
-        set("lease", LEASE.toString());
-        start();
-        // On a busy machine a short lease could run out during a payment.
-        settings.remove("rensa.wallet.lease");
     }
 
     byte[] backUp() {
