@@ -67,7 +67,7 @@ final class AgreementJudge {
 
     /**
      * Whether a node has the best tip. On a quorum network it may lack the blocks of the last second, unless it has
-     * still lacked them a second after they were seen.
+     * still lacked them a second after they were seen. A tip that the tree still lacks has only just been seen.
      */
     private static boolean keepsPace(NodeView node, Head best, TreeSnapshot tree) {
         Report report = node.reported();
@@ -79,8 +79,8 @@ final class AgreementJudge {
                         && best.timestampMillis() - report.head().timestampMillis() < PASSING_MILLIS
                         && tree.block(best.hash())
                                 .flatMap(TreeBlock::firstSeen)
-                                .filter(first -> node.lastSeenMillis() - first.getValue() < PASSING_MILLIS)
-                                .isPresent());
+                                .map(first -> node.lastSeenMillis() - first.getValue() < PASSING_MILLIS)
+                                .orElse(true));
     }
 
     /** Reports come best first, so a tip that lies on a branch already opened is that branch's or an ancestor's. */
@@ -95,8 +95,12 @@ final class AgreementJudge {
                         || (!known && parting != null && parting.equals(branch.parting)))
                 .findFirst()
                 .orElse(null);
-        if (home == null && !known && parting == null && !branches.isEmpty()) {
-            // The tip is below the window or not fetched yet, so there is no evidence of a fork.
+        if (home == null
+                && parting == null
+                && !branches.isEmpty()
+                && !(known && branches.getFirst().reachesDownTo(head))) {
+            // This tip or the blocks above it are below the window or not fetched yet, so there is no evidence of a
+            // fork.
             home = branches.getFirst();
         }
         if (home == null) {
@@ -138,6 +142,11 @@ final class AgreementJudge {
             this.tip = tip;
             this.hashes = hashes;
             this.parting = parting;
+        }
+
+        /** Whether the tree has all its blocks above another tip. The lowest one then names a parent at that height. */
+        boolean reachesDownTo(Head other) {
+            return !hashes.isEmpty() && tip.height() - hashes.size() <= other.height();
         }
     }
 }

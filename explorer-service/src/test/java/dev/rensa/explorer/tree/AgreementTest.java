@@ -11,7 +11,10 @@ import dev.rensa.explorer.tree.Agreement.Branch;
 import dev.rensa.explorer.tree.Agreement.Follower;
 import dev.rensa.explorer.tree.Agreement.State;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class AgreementTest {
 
@@ -63,6 +66,22 @@ class AgreementTest {
         assertThat(agreement.state()).isEqualTo(State.SPLIT);
         assertThat(agreement.lastCommon()).isEqualTo(TRUNK.head());
         assertThat(agreement.depth()).isEqualTo(600);
+    }
+
+    @ParameterizedTest(name = "the tree lacks the block {0} below the best tip")
+    @ValueSource(ints = {0, 1})
+    void shouldSeeNoSplitWhileTheTreeLacksANewBlock(int below) {
+        TestChain best = TRUNK.withEmpty(3);
+        TestWatch watch = new TestWatch(new FakeNode(1, best), new FakeNode(2, TRUNK)).tick();
+        TreeSnapshot whole = watch.tree().snapshot();
+        List<TreeBlock> fetched = whole.blocks().stream()
+                .filter(block -> block.height() != best.height() - below)
+                .toList();
+
+        Agreement agreement = AgreementJudge.judge(
+                watch.directory().views(), new TreeSnapshot(fetched, whole.lowestHeight()), _ -> Optional.empty());
+
+        assertThat(agreement.state()).isEqualTo(State.LAGGING);
     }
 
     @Test

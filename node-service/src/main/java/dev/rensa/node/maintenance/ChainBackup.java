@@ -128,6 +128,12 @@ public final class ChainBackup {
     }
 
     private ProvenHeaders extendFrom(BackupSource node) throws IOException {
+        ProvenHeaders reached = copyFrom(node);
+        // A busy node drops a state while many blocks are copied. The second round has few blocks, and a newer state.
+        return lacksState && heightOf(node) > reached.last().height() ? copyFrom(node) : reached;
+    }
+
+    private ProvenHeaders copyFrom(BackupSource node) throws IOException {
         boolean isNew = folder.isNew();
         Genesis genesis = isNew ? requireQuorum(node.genesis()) : folder.genesis();
         StateBackup states = new StateBackup(node, folder, genesis, progress);

@@ -3,6 +3,7 @@ package dev.rensa.node.member;
 import dev.rensa.node.peer.link.LinkRule;
 import dev.rensa.node.peer.message.NodeKey;
 import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.protocol.genesis.QuorumRules;
 import dev.rensa.protocol.member.MemberLine;
 import dev.rensa.protocol.member.MemberList;
 import dev.rensa.protocol.member.ValidatorKeyText;
@@ -27,8 +28,11 @@ public final class MemberRule implements LinkRule {
 
     static final long HAND_OVER_MILLIS = 4_000;
 
-    /** A node that catches up gets years of blocks in seconds, and must not pass them on. */
-    static final long HAND_OVER_BLOCKS = 100;
+    /**
+     * The most blocks of that time, with the default spacing. A node that catches up gets years of blocks in seconds, and
+     * must not pass them on.
+     */
+    static final long HAND_OVER_BLOCKS = HAND_OVER_MILLIS / QuorumRules.DEFAULT_SPACING_MILLIS;
 
     private static final long ENDED = Long.MIN_VALUE;
 

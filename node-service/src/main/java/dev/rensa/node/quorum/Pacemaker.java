@@ -5,8 +5,9 @@ import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
 /**
- * Runs a step of the consensus at the first moment when transactions wait and the pause after the last block has
- * passed. The leader then proposes, or the others skip its slot if it is absent. Nobody waits for the next tick. Writer thread only.
+ * Runs a step of the consensus at the first moment when transactions wait and the pause after the last block has passed.
+ * The leader then proposes, or the others skip its slot if it is absent. Nobody waits for the next tick. Writer thread
+ * only.
  */
 public final class Pacemaker {
 

@@ -52,7 +52,10 @@ final class GenesisCommand implements Callable<Integer> {
 
     private static final long MIN_CHECKPOINT_INTERVAL = 100;
 
-    /** A quiet network makes few blocks, and proves accounts only after one or two intervals. */
+    /**
+     * A quiet network makes few blocks, and proves accounts only after one or two intervals. With the default spacing,
+     * so many blocks take at least 25 s under a high load.
+     */
     private static final long MAX_CHECKPOINT_INTERVAL = 1_000;
 
     private static final int SYMBOL_LETTERS = 4;

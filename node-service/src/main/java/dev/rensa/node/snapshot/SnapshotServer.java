@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Serves the accounts of the two newest committed states to any peer, and of older ones that peers still download. Every
+ * Serves the accounts of the newest committed states to any peer, and of older ones that peers still download. Every
  * request gets a response, in order, even if it is empty. Writer thread only.
  */
 public final class SnapshotServer {

@@ -40,7 +40,7 @@
 /// checkpoint, unchanged buckets stay. If connected peers deliver nothing for five minutes, the node restores
 /// the accounts of the genesis and applies every block.
 ///
-/// **States are snapshots of the store.** A node keeps the two newest committed states and the one that waits
+/// **States are snapshots of the store.** A node keeps two or more committed states, and the one that waits
 /// for its header. A snapshot needs no copy; only data that is overwritten later stays on disk. After a restart
 /// the node rebuilds these states in the background from its undo records and checks each against its stored
 /// root. Otherwise a joining node could not start after all peers restarted together. The rebuild undoes at

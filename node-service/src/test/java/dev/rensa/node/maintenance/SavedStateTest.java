@@ -26,6 +26,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongConsumer;
 import java.util.stream.Stream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
@@ -189,6 +190,22 @@ class SavedStateTest {
         assertThat(backUp(_ -> {}, stateless).code()).isEqualTo(ResultCode.STATE_NOT_SAVED);
         assertThat(backUp(_ -> {}, stateless, node.source()).code()).isEqualTo(ResultCode.DONE);
         assertThat(states()).containsExactly(5L);
+    }
+
+    @Test
+    void shouldSaveANewerStateIfTheNodeDropsOneWhileItsBlocksAreCopied() throws IOException {
+        AtomicBoolean hasGrown = new AtomicBoolean();
+
+        MaintenanceResult result = backUp(
+                end -> {
+                    if (end == 12 && !hasGrown.getAndSet(true)) {
+                        node.grow(30);
+                    }
+                },
+                node.source());
+
+        assertThat(result.code()).isEqualTo(ResultCode.DONE);
+        assertThat(states()).containsExactly(35L);
     }
 
     @Test

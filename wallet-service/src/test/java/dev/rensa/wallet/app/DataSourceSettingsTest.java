@@ -29,7 +29,7 @@ class DataSourceSettingsTest {
         "fullfsync, 1",
         "synchronous, 2",
         "foreign_keys, 1",
-        "cache_size, -32768",
+        "cache_size, 4096",
         "page_size, 1024",
         "journal_size_limit, 41943040",
         "wal_autocheckpoint, 32000"

@@ -61,7 +61,8 @@ public final class Repayments implements LostPayments {
     /** How long a new signature is valid before the wallet renews it again. */
     private static final Duration VALID_FOR = Duration.ofHours(1);
 
-    private static final int VALID_BLOCKS = 10_000;
+    /** The same for coins: at least a quarter of an hour with the default spacing. */
+    private static final int VALID_BLOCKS = 100_000;
 
     /** Refusals that no later transaction can remove. */
     private static final Set<String> PERMANENT_REFUSALS =

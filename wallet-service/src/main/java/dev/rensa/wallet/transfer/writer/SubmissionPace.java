@@ -6,7 +6,7 @@ import java.time.Duration;
 
 /**
  * Decides how long signed transfers wait for others. A submission and its block cost nodes, wallet and database more than
- * several transfers do. A lone transfer is sent at once.
+ * several transfers do. The transfers of a single client are sent at once.
  *
  * <p>Example: eight clients each wait for {@code final}, and then pay again.
  *

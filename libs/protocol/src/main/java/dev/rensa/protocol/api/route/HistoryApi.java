@@ -58,7 +58,7 @@ public interface HistoryApi {
                     @Schema(description = "Height of the block, with which the proof ends", examples = "0")
                     long height);
 
-    /** A page ends after 1 MiB, and is empty after the last entry. A node keeps the two newest committed states. */
+    /** A page ends after 1 MiB, and is empty after the last entry. A node keeps at least two committed states. */
     @GET
     @Path("history/state")
     @Produces(NodeApi.PACKED)
