@@ -72,7 +72,7 @@ public final class ReleasedProgram {
             }
         }
         Instant now = Instant.now();
-        wallet.statement(Where.coins().from(now.minus(Duration.ofDays(1))).to(now.plus(Duration.ofDays(90))))
+        wallet.statement(Where.coins().from(now.minus(Duration.ofDays(1))).before(now.plus(Duration.ofDays(90))))
                 .rows()
                 .all()
                 .forEach(row -> System.out.println(row.kind() + " " + row.change().value().intValueExact()));

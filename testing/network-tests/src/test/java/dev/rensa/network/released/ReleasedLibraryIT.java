@@ -75,8 +75,8 @@ class ReleasedLibraryIT {
                             "received 100000000 []",
                             "sent 0 [take]",
                             "received.final",
-                            "received.final",
-                            "transfer 1",
+                            "asset-received.final",
+                            "payment 1",
                             "take 2",
                             "coins 300000000");
         }
