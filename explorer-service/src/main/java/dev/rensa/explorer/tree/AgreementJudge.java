@@ -10,6 +10,7 @@ import dev.rensa.protocol.api.StatusView;
 import dev.rensa.protocol.crypto.BlockHash;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -78,9 +79,14 @@ final class AgreementJudge {
                 || (StatusView.QUORUM.equals(report.status().consensus())
                         && best.timestampMillis() - report.head().timestampMillis() < PASSING_MILLIS
                         && tree.block(best.hash())
-                                .flatMap(TreeBlock::firstSeen)
-                                .map(first -> node.lastSeenMillis() - first.getValue() < PASSING_MILLIS)
+                                .map(block -> wasJustSeen(block, node))
                                 .orElse(true));
+    }
+
+    private static boolean wasJustSeen(TreeBlock block, NodeView node) {
+        return block.firstSeen()
+                .filter(first -> node.lastSeenMillis() - first.getValue() < PASSING_MILLIS)
+                .isPresent();
     }
 
     /** Reports come best first, so a tip that lies on a branch already opened is that branch's or an ancestor's. */
@@ -99,9 +105,9 @@ final class AgreementJudge {
                 && parting == null
                 && !branches.isEmpty()
                 && !(known && branches.getFirst().reachesDownTo(head))) {
-            // This tip or the blocks above it are below the window or not fetched yet, so there is no evidence of a
-            // fork.
+            // The tree lacks this tip or a block above it, so there is no evidence of a fork.
             home = branches.getFirst();
+            home.add(head, tree.branch(head.hash()));
         }
         if (home == null) {
             home = new OpenBranch(head, tree.branch(head.hash()), parting);
@@ -131,7 +137,10 @@ final class AgreementJudge {
 
     private static final class OpenBranch {
         private final Head tip;
-        private final Set<BlockHash> hashes;
+        private final Set<BlockHash> hashes = new HashSet<>();
+
+        /** The height of the parent of the lowest of these blocks. */
+        private long reachedHeight = Long.MAX_VALUE;
 
         /** Where it leaves the best chain, if that is below the tree: a node that leaves it there is taken to be on it too. */
         private final @Nullable BlockHash parting;
@@ -140,13 +149,19 @@ final class AgreementJudge {
 
         OpenBranch(Head tip, Set<BlockHash> hashes, @Nullable BlockHash parting) {
             this.tip = tip;
-            this.hashes = hashes;
             this.parting = parting;
+            add(tip, hashes);
         }
 
-        /** Whether the tree has all its blocks above another tip. The lowest one then names a parent at that height. */
+        /** Takes a block and its ancestors. Later tips are compared with them, also if the best tip stays unknown. */
+        void add(Head head, Set<BlockHash> ancestry) {
+            if (hashes.addAll(ancestry)) {
+                reachedHeight = Math.min(reachedHeight, head.height() - ancestry.size());
+            }
+        }
+
         boolean reachesDownTo(Head other) {
-            return !hashes.isEmpty() && tip.height() - hashes.size() <= other.height();
+            return reachedHeight <= other.height();
         }
     }
 }

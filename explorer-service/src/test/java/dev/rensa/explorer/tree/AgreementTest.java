@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class AgreementTest {
@@ -72,16 +73,47 @@ class AgreementTest {
     @ValueSource(ints = {0, 1})
     void shouldSeeNoSplitWhileTheTreeLacksANewBlock(int below) {
         TestChain best = TRUNK.withEmpty(3);
-        TestWatch watch = new TestWatch(new FakeNode(1, best), new FakeNode(2, TRUNK)).tick();
+
+        assertThat(stateWithout(best.height() - below, new FakeNode(1, best), new FakeNode(2, TRUNK)))
+                .isEqualTo(State.LAGGING);
+    }
+
+    @Test
+    void shouldSeeASplitBesideABestTipThatNobodyServes() {
+        TestChain best = TRUNK.withEmpty(9);
+
+        assertThat(stateWithout(
+                        best.height(),
+                        new FakeNode(1, best),
+                        new FakeNode(2, TRUNK.withEmpty(3)),
+                        new FakeNode(3, OTHER)))
+                .isEqualTo(State.SPLIT);
+    }
+
+    @ParameterizedTest(
+            name = "a validator lacks a block of 10 ms later, and the tree lacks the block {0} above it: {1}")
+    @CsvSource({"0, ONE", "1, LAGGING"})
+    void shouldExcuseAValidatorOnlyForABlockThatHasJustAppeared(int above, State state) {
+        TestChain behind = VotingNetwork.CHAIN;
+        TestChain best = behind.withAt(behind.tip().header().timestampMillis() + 10);
+
+        assertThat(stateWithout(
+                        best.height() + above,
+                        new FakeNode(1, best, VotingNetwork.GENESIS),
+                        new FakeNode(2, behind, VotingNetwork.GENESIS)))
+                .isEqualTo(state);
+    }
+
+    /** Judges the nodes on a tree that lacks the blocks of one height. */
+    private static State stateWithout(long height, FakeNode... nodes) {
+        TestWatch watch = new TestWatch(nodes).tick();
         TreeSnapshot whole = watch.tree().snapshot();
         List<TreeBlock> fetched = whole.blocks().stream()
-                .filter(block -> block.height() != best.height() - below)
+                .filter(block -> block.height() != height)
                 .toList();
-
-        Agreement agreement = AgreementJudge.judge(
-                watch.directory().views(), new TreeSnapshot(fetched, whole.lowestHeight()), _ -> Optional.empty());
-
-        assertThat(agreement.state()).isEqualTo(State.LAGGING);
+        TreeSnapshot tree = new TreeSnapshot(fetched, whole.lowestHeight());
+        return AgreementJudge.judge(watch.directory().views(), tree, _ -> Optional.empty())
+                .state();
     }
 
     @Test

@@ -130,7 +130,19 @@ public final class ChainBackup {
     private ProvenHeaders extendFrom(BackupSource node) throws IOException {
         ProvenHeaders reached = copyFrom(node);
         // A busy node drops a state while many blocks are copied. The second round has few blocks, and a newer state.
-        return lacksState && heightOf(node) > reached.last().height() ? copyFrom(node) : reached;
+        return lacksState && heightOf(node) > reached.last().height() ? copyAgain(node) : reached;
+    }
+
+    /** A failure leaves the result of the first round, and the files that the second one has finished. */
+    private ProvenHeaders copyAgain(BackupSource node) throws IOException {
+        long offeredBefore = offeredHeight;
+        try {
+            return copyFrom(node);
+        } catch (MaintenanceException e) {
+            progress.say(e.getMessage());
+            offeredHeight = offeredBefore;
+            return BackupCursor.follow(folder, folder.genesis(), trusted);
+        }
     }
 
     private ProvenHeaders copyFrom(BackupSource node) throws IOException {

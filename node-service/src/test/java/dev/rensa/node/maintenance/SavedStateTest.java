@@ -209,6 +209,22 @@ class SavedStateTest {
     }
 
     @Test
+    void shouldKeepTheResultOfTheFirstRoundIfTheSecondFails() {
+        AtomicBoolean hasGrown = new AtomicBoolean();
+
+        MaintenanceResult result = backUp(
+                end -> {
+                    if (end == 12 && !hasGrown.getAndSet(true)) {
+                        node.grow(150).pruneBelow(21);
+                    }
+                },
+                node.source());
+
+        assertThat(result.code()).isEqualTo(ResultCode.STATE_NOT_SAVED);
+        assertThat(text()).contains("ends with block 12");
+    }
+
+    @Test
     void shouldMissNoStateBeforeTheFirstOneExists() {
         FinalChain young = chain();
 

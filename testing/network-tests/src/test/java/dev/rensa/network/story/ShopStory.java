@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The part of the story on a network of validators: assets, sales, packed payments and both restores. */
+/** The part of the story on a network of validators: assets, sales and both restores. */
 final class ShopStory {
 
     private static final Duration SALE_VALIDITY = Duration.ofMinutes(2);

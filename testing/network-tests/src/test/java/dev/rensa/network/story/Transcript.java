@@ -23,11 +23,10 @@ import java.util.stream.Stream;
 final class Transcript {
 
     /** The fields that the last release lacks. Any other new field is a difference. */
-    private static final Set<String> ADDED_FIELDS =
-            Set.of("shownAs", "shownMemo", "earnedAt", "secondary", "requests", "mayBePaid", "held", "heldQuantity");
+    private static final Set<String> ADDED_FIELDS = Set.of("requests", "mayBePaid", "held", "heldQuantity");
 
-    /** Times, cursors and the numbers of events. Only their presence is compared. */
-    private static final Pattern VARYING_FIELD = Pattern.compile(".*Millis|next|sequence");
+    /** Times, deadlines, cursors and the numbers of events. Only their presence is compared. */
+    private static final Pattern VARYING_FIELD = Pattern.compile(".*Millis|validUntil|next|sequence");
 
     private static final Pattern TIME = Pattern.compile("\\d{4}-\\d\\d-\\d\\d[T ]\\d\\d:\\d\\d[\\d:.]*");
     private static final Pattern LOCAL_PORT = Pattern.compile("(?<=127\\.0\\.0\\.1:)\\d+");
