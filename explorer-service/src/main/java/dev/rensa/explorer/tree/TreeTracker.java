@@ -21,6 +21,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -47,6 +48,9 @@ public final class TreeTracker implements ObservationListener {
     /** How long a walk waits for another one: a silent node must not hold up the views of the others. */
     private static final long TURN_SECONDS = 1;
 
+    /** A slow node delays the next judgement by at most this time. */
+    private static final long MAX_FETCHING_MILLIS = 3_000;
+
     private final NodeDirectory directory;
     private final TreeMemory memory;
     private final LongSupplier clock;
@@ -61,6 +65,10 @@ public final class TreeTracker implements ObservationListener {
 
     private final TreeListener listener;
     private Agreement agreement = Agreement.WITHOUT_NODES;
+    private long judgedMillis;
+
+    /** How many reports have a tip that the tree may still lack. */
+    private final AtomicInteger fetching = new AtomicInteger();
 
     /** Begins with the remembered blocks of the network. {@code clock} gives milliseconds since 1970-01-01 UTC. */
     public TreeTracker(NodeDirectory directory, TreeMemory memory, LongSupplier clock, TreeListener listener) {
@@ -79,6 +87,19 @@ public final class TreeTracker implements ObservationListener {
             return;
         }
         forgetIfReset();
+        fetching.incrementAndGet();
+        try {
+            fetch(report, client);
+            if (isArrival(now, previous, report)) {
+                arrived(report.head().hash(), report.status().nodeKey(), now.lastSeenMillis());
+            }
+        } finally {
+            fetching.decrementAndGet();
+        }
+        agreement();
+    }
+
+    private void fetch(Report report, ObservedNode client) {
         try {
             walk(report, report.head().hash(), report.head().work(), client);
             requestForks(report, client);
@@ -86,10 +107,6 @@ public final class TreeTracker implements ObservationListener {
         } catch (NodeUnavailableException e) {
             // Its next status begins the walk again.
         }
-        if (isArrival(now, previous, report)) {
-            arrived(report.head().hash(), report.status().nodeKey(), now.lastSeenMillis());
-        }
-        agreement();
     }
 
     @Override
@@ -131,12 +148,19 @@ public final class TreeTracker implements ObservationListener {
         return known;
     }
 
-    /** Judges the nodes as they are now. A state that lasts keeps the time at which it began. */
+    /**
+     * Judges the nodes as they are now. A state that lasts keeps the time at which it began. While blocks are fetched,
+     * the last judgement stays for a moment, because a tree with gaps would hide a split or show a lag.
+     */
     public Agreement agreement() {
         Agreement now;
         boolean changed;
         boolean otherSides;
         synchronized (this) {
+            if (fetching.get() > 0 && Math.abs(clock.getAsLong() - judgedMillis) < MAX_FETCHING_MILLIS) {
+                return agreement;
+            }
+            judgedMillis = clock.getAsLong();
             Agreement judged = AgreementJudge.judge(directory.reachable(), snapshot(), deepForks::common);
             changed = judged.state() != agreement.state();
             otherSides =

@@ -7,11 +7,17 @@ import dev.rensa.explorer.fixture.TestChain;
 import dev.rensa.explorer.fixture.TestNetwork;
 import dev.rensa.explorer.fixture.TestWatch;
 import dev.rensa.explorer.fixture.VotingNetwork;
+import dev.rensa.explorer.observe.ObservedNode;
 import dev.rensa.explorer.tree.Agreement.Branch;
 import dev.rensa.explorer.tree.Agreement.Follower;
 import dev.rensa.explorer.tree.Agreement.State;
+import dev.rensa.fixture.FalseAnswers;
+import dev.rensa.service.node.ProofSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -102,6 +108,30 @@ class AgreementTest {
                         new FakeNode(1, best, VotingNetwork.GENESIS),
                         new FakeNode(2, behind, VotingNetwork.GENESIS)))
                 .isEqualTo(state);
+    }
+
+    public interface WatchedNode extends ObservedNode, ProofSource {}
+
+    @Test
+    void shouldKeepASplitWhileANewTipIsFetched() {
+        FakeNode growing = new FakeNode(1, TRUNK.withEmpty(3));
+        AtomicReference<Runnable> duringARequest = new AtomicReference<>(() -> {});
+        TestWatch watch = new TestWatch(Stream.of(growing, new FakeNode(2, OTHER))
+                .map(node -> FalseAnswers.of(WatchedNode.class, node, (call, answer) -> {
+                    if (call.equals("blocksFrom") || call.equals("block")) {
+                        duringARequest.get().run();
+                    }
+                    return answer;
+                }))
+                .toList());
+        watch.tick();
+        List<State> states = new ArrayList<>();
+        duringARequest.set(() -> states.add(watch.tree().agreement().state()));
+
+        growing.have(TRUNK.withEmpty(4));
+        watch.tick();
+
+        assertThat(states).containsOnly(State.SPLIT);
     }
 
     /** Judges the nodes on a tree that lacks the blocks of one height. */

@@ -139,7 +139,7 @@ public final class ChainBackup {
         try {
             return copyFrom(node);
         } catch (MaintenanceException e) {
-            progress.say(e.getMessage());
+            progress.say(e.getMessage() + " The blocks so far are saved.");
             offeredHeight = offeredBefore;
             return BackupCursor.follow(folder, folder.genesis(), trusted);
         }
