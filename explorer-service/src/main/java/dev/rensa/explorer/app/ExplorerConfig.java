@@ -111,7 +111,10 @@ public interface ExplorerConfig {
     @WithDefault("24h")
     Duration history();
 
-    /** Maximum number of rows of each of these kinds, 1,000 to 10,000,000; a row takes about half a KiB. */
+    /**
+     * Maximum number of rows of each of these kinds, 1,000 to 10,000,000; a row takes about half a KiB. At 90 blocks per
+     * second, the default holds the events of about seven minutes.
+     */
     @WithDefault("200000")
     long historyEntries();
 

@@ -75,7 +75,8 @@ public interface WalletConfig {
 
     /**
      * Default deadline of a transfer of coins, in blocks from now. Without it, a network that mines has 1,000. On a
-     * quorum network it replaces {@code rensa.wallet.valid-for} for coins.
+     * quorum network it replaces {@code rensa.wallet.valid-for} for coins. Avoid it there, because 1,000 blocks can pass
+     * in ten seconds.
      */
     Optional<Integer> validBlocks();
 

@@ -37,7 +37,7 @@ class ChartHistoryUpgradeTest {
     @ParameterizedTest
     @CsvSource({
         "1Ti, node.history.allBlocksSize=1024Gi",
-        "300Gi, ''",
+        "400Gi, ''",
         "20Gi, node.stoppedFrom=4",
         "20Gi, node.stopped=true"
     })
@@ -48,26 +48,26 @@ class ChartHistoryUpgradeTest {
     /** Helm cannot roll back to a kept object that the present revision lacks. */
     @Test
     void shouldKeepTheClaimOfAnEarlierReleaseAsItIs() throws IOException {
-        List<Manifest> rendered = besideClaim("", "300Gi", "", CLAIM);
+        List<Manifest> rendered = besideClaim("", "400Gi", "", CLAIM);
 
         Manifest claim = Scenario.find(rendered, "PersistentVolumeClaim", CLAIM);
-        assertThat(claim.at("/spec/resources/requests/storage").asText()).isEqualTo("300Gi");
+        assertThat(claim.at("/spec/resources/requests/storage").asText()).isEqualTo("400Gi");
         Manifest list = Scenario.find(rendered, "ConfigMap", "rensa-node-claims");
         assertThat(list.at("/data/claims").asText()).isEqualTo(CLAIM);
     }
 
     @Test
     void shouldLetOnlyAProtectedClaimLeaveAnEarlierRelease() throws IOException {
-        assertThatThrownBy(() -> besideClaim("", "240Gi", "node.history.allBlocksSize=", CLAIM))
+        assertThatThrownBy(() -> besideClaim("", "320Gi", "node.history.allBlocksSize=", CLAIM))
                 .hasMessageContaining("annotate pvc data-rensa-node-4 helm.sh/resource-policy=keep");
-        assertThat(besideClaim("keep", "240Gi", "node.history.allBlocksSize=", CLAIM))
+        assertThat(besideClaim("keep", "320Gi", "node.history.allBlocksSize=", CLAIM))
                 .isEmpty();
     }
 
     @Test
     void shouldSayHowToEnlargeAClaim() {
         assertThatThrownBy(() -> besideClaim("", "250G", "", ""))
-                .hasMessageContainingAll("--namespace chain patch pvc data-rensa-node-4", "{\"storage\":\"240Gi\"}");
+                .hasMessageContainingAll("--namespace chain patch pvc data-rensa-node-4", "{\"storage\":\"320Gi\"}");
     }
 
     @Test
