@@ -22,8 +22,8 @@ import java.util.stream.Stream;
 /** All that a client has seen in one run, without the values that differ between two runs. */
 final class Transcript {
 
-    /** The fields that the last release lacks. Any other new field is a difference. */
-    private static final Set<String> ADDED_FIELDS = Set.of("requests", "mayBePaid", "held", "heldQuantity");
+    /** The fields that the last release lacks, and one in which its statements call an earning an issue. */
+    private static final Set<String> ADDED_FIELDS = Set.of("shownAs", "requests", "mayBePaid", "held", "heldQuantity");
 
     /** Times, deadlines, cursors and the numbers of events. Only their presence is compared. */
     private static final Pattern VARYING_FIELD = Pattern.compile(".*Millis|validUntil|next|sequence");
