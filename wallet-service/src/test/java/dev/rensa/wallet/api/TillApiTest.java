@@ -229,6 +229,11 @@ class TillApiTest {
                 id);
         try {
             as(ADMIN).get("/transfers?idempotencyKey=lost").then().body("mayBePaid", equalTo(true));
+            assertThat(as(ADMIN)
+                            .get("/transfers?idempotencyKey=lost&before=" + "f".repeat(32))
+                            .asString())
+                    .as("an empty later page says nothing about the key")
+                    .isEqualTo("{\"transfers\":[]}");
         } finally {
             database.update("DELETE FROM unknown_transaction WHERE id = ?", id);
         }

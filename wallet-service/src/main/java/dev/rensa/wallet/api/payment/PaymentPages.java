@@ -79,7 +79,8 @@ public final class PaymentPages {
                 : withKey(filter, idempotencyKey, before == null, read);
         List<Transfer> page = found.transfers();
         // The ledger does not show the key of a payment that the database has lost.
-        boolean mayBePaid = idempotencyKey != null && page.isEmpty() && lists.lacksTransfers(filter.network());
+        boolean mayBePaid =
+                idempotencyKey != null && before == null && page.isEmpty() && lists.lacksTransfers(filter.network());
         Map<TransferId, Long> blockTimes = times.of(page);
         return new PaymentViews.TransferPage(
                 page.stream()
