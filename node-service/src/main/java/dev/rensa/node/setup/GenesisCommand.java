@@ -70,27 +70,35 @@ final class GenesisCommand implements Callable<Integer> {
     @Spec
     private @Nullable CommandSpec spec;
 
-    @Option(names = "--name", required = true, description = "display name of the network, up to 64 characters")
+    @Option(
+            names = "--name",
+            paramLabel = "NAME",
+            required = true,
+            description = "display name of the network, up to 64 characters")
     private String name = "";
 
     @Option(
             names = "--symbol",
+            paramLabel = "SYMBOL",
             description = "symbol of the coin, such as PTS, up to 12 characters (default: letters of the name)")
     private @Nullable String symbol;
 
     @Option(
             names = "--supply",
+            paramLabel = "COINS",
             description = "total number of coins, at most " + CoinOption.MAX_COINS + " (default: ${DEFAULT-VALUE})")
     private String supply = "1000000";
 
     @Option(
             names = "--minimum-fee",
+            paramLabel = "COINS",
             description = "least fee of a transaction in coins; it can never be changed. Above 0, holders of points "
                     + "need coins to spend them (default: ${DEFAULT-VALUE})")
     private String minimumFee = "0";
 
     @Option(
             names = "--owner",
+            paramLabel = "ADDRESS",
             description = "address that receives the supply, from a wallet or ./rensa owner-key (default: a new "
                     + "account, whose recovery words are written to a file)")
     private @Nullable String owner;
@@ -105,7 +113,10 @@ final class GenesisCommand implements Callable<Integer> {
     @Option(names = "--required", paramLabel = "N", description = "with --signer: how many of them must sign")
     private int required;
 
-    @Option(names = "--validators", description = "number of validators, 1 to 63 (default: ${DEFAULT-VALUE})")
+    @Option(
+            names = "--validators",
+            paramLabel = "N",
+            description = "number of validators, 1 to 63 (default: ${DEFAULT-VALUE})")
     private int validators = 4;
 
     @Option(
@@ -123,27 +134,35 @@ final class GenesisCommand implements Callable<Integer> {
 
     @Option(
             names = "--interval",
-            description = "minimum time between blocks in milliseconds, up to a day (default: ${DEFAULT-VALUE})")
+            paramLabel = "MS",
+            description =
+                    "minimum time between blocks in milliseconds, up to a day; it can never be changed (default: ${DEFAULT-VALUE})")
     private long intervalMillis = QuorumRules.DEFAULT_SPACING_MILLIS;
 
     @Option(
             names = "--heartbeat",
+            paramLabel = "SECONDS",
             description =
                     "seconds after which a block is made without transactions, from the interval to a day (default: ${DEFAULT-VALUE})")
     private long heartbeatSeconds = 60;
 
     @Option(
             names = "--rules",
+            paramLabel = "N",
             description =
                     "version of the rules: 4 has joint accounts and holds, 3 refunds, 2 assets; lower ones let older releases join (default: ${DEFAULT-VALUE})")
     private int rules = RulesVersion.NEWEST;
 
     @Option(
             names = "--accounts-of",
+            paramLabel = "URL",
             description = "URL of a node: copies the balances and assets of its network, instead of --supply")
     private @Nullable URI accountsOf;
 
-    @Option(names = "--at", description = "with --accounts-of: the height of that network (default: its newest block)")
+    @Option(
+            names = "--at",
+            paramLabel = "HEIGHT",
+            description = "with --accounts-of: the height of that network (default: its newest block)")
     private @Nullable Long height;
 
     @Option(
@@ -151,7 +170,10 @@ final class GenesisCommand implements Callable<Integer> {
             description = "gives the supply to the faucet, whose key is public; production refuses such a network")
     private boolean forTests;
 
-    @Option(names = "--directory", description = "where the files are written (default: ${DEFAULT-VALUE})")
+    @Option(
+            names = "--directory",
+            paramLabel = "FOLDER",
+            description = "where the files are written (default: ${DEFAULT-VALUE})")
     private Path directory = Path.of("network");
 
     @Option(
@@ -210,19 +232,20 @@ final class GenesisCommand implements Callable<Integer> {
                 "supply        " + total.toCoins() + " " + genesis.coinSymbol() + "; no more can be created",
                 "owned by      " + owners,
                 "minimum fee   " + genesis.minimumFee().toCoins() + " " + genesis.coinSymbol(),
-                "rules         " + rules + ": " + assetSummary(genesis),
+                "rules         " + rules + (rules < RulesVersion.JOINT ? "" : ", with joint accounts and holds"),
+                "assets        " + assetSummary(genesis),
                 "blocks        at least " + intervalMillis + " ms apart, and every " + heartbeatSeconds
                         + " s without transactions");
     }
 
     private static String assetSummary(Genesis genesis) {
         if (genesis.firstRules() < RulesVersion.ASSETS) {
-            return "no assets until all validators are armed for rules 2";
+            return "none until all validators are armed for rules 2";
         }
         long copied = genesis.assetEntries().stream()
                 .filter(AssetState.class::isInstance)
                 .count();
-        return "with assets" + (copied == 0 ? "" : " (" + copied + " copied)") + "; their holders need "
+        return (copied == 0 ? "" : copied + " copied; ") + "their holders need "
                 + (genesis.minimumFee().isZero() ? "no coins" : "coins for the minimum fee");
     }
 

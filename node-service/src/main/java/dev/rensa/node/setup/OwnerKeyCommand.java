@@ -34,7 +34,10 @@ final class OwnerKeyCommand implements Callable<Integer> {
     @Spec
     private @Nullable CommandSpec spec;
 
-    @Option(names = "--directory", description = "where the files are written (default: ${DEFAULT-VALUE})")
+    @Option(
+            names = "--directory",
+            paramLabel = "FOLDER",
+            description = "where the files are written (default: ${DEFAULT-VALUE})")
     private Path directory = Path.of("owner");
 
     @Option(

@@ -44,7 +44,11 @@ final class ReceiptCommand implements Callable<Integer> {
     @Parameters(paramLabel = "FILE", description = "the receipt from GET /transactions/ID/receipt")
     private Path file = Path.of("");
 
-    @Option(names = "--genesis", required = true, description = "the genesis document of the network")
+    @Option(
+            names = "--genesis",
+            paramLabel = "FILE",
+            required = true,
+            description = "the genesis document of the network")
     private Path genesisFile = Path.of("");
 
     @Option(

@@ -6,7 +6,9 @@ import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
 import picocli.CommandLine;
+import picocli.CommandLine.TypeConversionException;
 
 /** The commands {@code genesis}, {@code validator-key}, {@code owner-key} and {@code receipt}. */
 public final class SetupCommands {
@@ -32,6 +34,10 @@ public final class SetupCommands {
             default -> new ReceiptCommand();
         };
         return new CommandLine(command)
+                .registerConverter(Long.class, text -> wholeNumber(text, Long::valueOf))
+                .registerConverter(long.class, text -> wholeNumber(text, Long::valueOf))
+                .registerConverter(Integer.class, text -> wholeNumber(text, Integer::valueOf))
+                .registerConverter(int.class, text -> wholeNumber(text, Integer::valueOf))
                 .setOut(new PrintWriter(out, true, StandardCharsets.UTF_8))
                 .setErr(errors)
                 .setExecutionExceptionHandler((failure, _, _) -> {
@@ -42,5 +48,14 @@ public final class SetupCommands {
                     throw failure;
                 })
                 .execute(arguments.subList(1, arguments.size()).toArray(String[]::new));
+    }
+
+    /** Picocli's own message names a type of Java. */
+    private static <T> T wholeNumber(String text, Function<String, T> parser) {
+        try {
+            return parser.apply(text);
+        } catch (NumberFormatException _) {
+            throw new TypeConversionException("'" + Printable.line(text) + "' is not a whole number, or is too large");
+        }
     }
 }

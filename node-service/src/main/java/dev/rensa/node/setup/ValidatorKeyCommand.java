@@ -43,7 +43,10 @@ final class ValidatorKeyCommand implements Callable<Integer> {
             description = "where the other members reach your node; without it, your node only dials them")
     private @Nullable String address;
 
-    @Option(names = "--directory", description = "where the files are written (default: ${DEFAULT-VALUE})")
+    @Option(
+            names = "--directory",
+            paramLabel = "FOLDER",
+            description = "where the files are written (default: ${DEFAULT-VALUE})")
     private Path directory = Path.of("validator");
 
     @Option(names = "--pod", paramLabel = "N", description = "the key is for this further pod of your installation")

@@ -52,6 +52,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class SetupCommandsTest {
     private static final Pattern KEY = Pattern.compile("node-[0-9]+\\.key: \"([0-9a-f]{64})\"");
@@ -204,6 +205,15 @@ class SetupCommandsTest {
 
         assertThat(text()).contains(sentence);
         assertThat(directory.resolve("network")).doesNotExist();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"genesis --interval 1s", "genesis --rules new", "validator-key --pod x", "genesis --at 1.5"})
+    void shouldNameNoTypeOrFieldOfJavaForAWrongNumber(String command) {
+        assertThat(run(command.split(" "))).isEqualTo(2);
+
+        assertThat(text()).contains("is not a whole number", "Usage:").doesNotContain("=<");
     }
 
     @Test
@@ -423,7 +433,7 @@ class SetupCommandsTest {
         assertThat(genesis("network").assetEntries())
                 .containsAll(source.assetEntries())
                 .contains(AssetState.of(stamp), new KnownAccount(new KnownAccountKey(creator.publicKey()), true));
-        assertThat(text()).contains("with assets (3 copied)", "which --rules 1 would lose");
+        assertThat(text()).contains("assets        3 copied", "which --rules 1 would lose");
     }
 
     private static long supply(BusyNode busy) {
