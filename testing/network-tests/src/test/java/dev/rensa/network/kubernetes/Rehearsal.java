@@ -73,11 +73,11 @@ public final class Rehearsal {
                 new Step("surroundings", Kind.SETUP, this::startSurroundings),
                 new Step("install", Kind.SETUP, this::install),
                 new Step("open", Kind.SETUP, this::open),
+                new Step("cards", Kind.SELLING, () -> business.handOutCards()),
                 new Step("upgrade", Kind.SELLING, this::backUpAndUpgrade),
                 new Step("rollback", Kind.SELLING, () -> release.rollBack(released)),
                 new Step("upgrade-again", Kind.SELLING, this::upgradeAgain),
                 new Step("switch", Kind.SELLING, () -> PruningNodes.switchRules(release.files())),
-                new Step("cards", Kind.SELLING, () -> business.handOutCards()),
                 new Step(
                         "checklist",
                         Kind.SELLING,

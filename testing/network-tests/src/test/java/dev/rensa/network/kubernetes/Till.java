@@ -53,7 +53,7 @@ final class Till implements Runnable {
         this.shop = rensa.wallets().find("shop-" + number).orElseThrow();
     }
 
-    /** Undoing a sale needs protocol version 3. Until this call the till orders operations of three wallets. */
+    /** Until this call the till orders operations of three wallets. */
     void readCards(TillDesk desk, String card) {
         reader = new CardReader(desk, card);
     }
