@@ -1,11 +1,14 @@
 package dev.rensa.wallet.store.conversion;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -17,6 +20,8 @@ import javax.sql.DataSource;
  * commit by the statements of its transaction, so each restart gets one commit further.
  */
 final class FailingCommits {
+    private static final int MOST_KILLS = 500;
+
     private final DataSource real;
     private final Set<List<String>> seen = new HashSet<>();
     private final List<Connection> connections = new ArrayList<>();
@@ -28,6 +33,9 @@ final class FailingCommits {
 
     /** Runs a process, and returns whether it was killed. Any other failure is thrown. */
     boolean kills(Consumer<DataSource> process) {
+        assertThat(seen.size())
+                .as("kills; a statement whose text differs at each start prevents all progress")
+                .isLessThan(MOST_KILLS);
         isDead = false;
         connections.clear();
         try {
@@ -58,9 +66,10 @@ final class FailingCommits {
 
     private void before(String method, Object[] arguments, List<String> statements) throws SQLException {
         String text = arguments != null && arguments[0] instanceof String first ? first : "";
-        if (!text.isEmpty() && !text.startsWith("SELECT")) {
-            statements.add(text);
-        }
+        // Queries are left out, because one of them names the process with a random number.
+        Arrays.stream(text.split(";"))
+                .filter(statement -> !statement.isEmpty() && !statement.startsWith("SELECT"))
+                .forEach(statements::add);
         if (!isDead && (method.equals("commit") || text.endsWith("COMMIT"))) {
             isDead = seen.add(List.copyOf(statements));
             statements.clear();
