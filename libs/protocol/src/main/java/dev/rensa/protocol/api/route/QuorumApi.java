@@ -95,6 +95,7 @@ public interface QuorumApi {
             @QueryParam("situation")
                     @Schema(
                             description = "`standstill.confirmation.situation` of `GET /validators`",
+                            minLength = 1,
                             examples = "5f0c6e1d9a3b7c42")
                     @Nullable
                     String situation);
