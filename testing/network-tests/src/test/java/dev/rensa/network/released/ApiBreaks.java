@@ -27,12 +27,14 @@ final class ApiBreaks {
     /** A group without a quantifier, and its first alternative. */
     private static final Pattern GROUP_OF_ALTERNATIVES = Pattern.compile("\\(([^|()]+)\\|[^()]+\\)(?![*+?{])");
 
-    /** Where the documents up to 0.5 were wrong, or unusable for generators. The JSON of valid calls is unchanged. */
+    /** Where the released documents were wrong, or unusable for generators. The JSON of valid calls is unchanged. */
     private static final List<String> CORRECTIONS = List.of(
             // These calls never read a body.
             "(/sales/.order.|/assets/.asset./recoveries/.recoveryId.) get (application/json|413|415) is gone",
             // A text that is no id was never the `next` of a page.
             "(/approvals|/audit|/transfers|/wallets/.id./(transfers|payouts)) get before has another pattern",
+            // A node has always refused an empty parameter.
+            "/validators/resume post situation has a narrower minLength",
             // A line has always refused these two fields.
             "NewPayout lines items has another .ref",
             "NewPayoutLine (account|validUntil) is gone",
