@@ -1,4 +1,4 @@
-// Bytes as docs/reference/protocol.md lays them out: big-endian numbers and lower-case hexadecimal digits.
+// Bytes as docs/internals/protocol.md lays them out: big-endian numbers and lower-case hexadecimal digits.
 const mostNumber = 2n ** 63n - 1n;
 
 export function fromHex(text) {

@@ -1,4 +1,4 @@
-// Reads a genesis document and computes the hash that identifies its network (docs/reference/protocol.md, section 7).
+// Reads a genesis document and computes the hash that identifies its network (docs/internals/protocol.md, section 7).
 import { toKey } from "./address.js";
 import { fromHex, join, number, toHex } from "./bytes.js";
 import { sha256 } from "./libraries/noble.min.js";

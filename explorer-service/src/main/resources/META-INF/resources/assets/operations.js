@@ -1,4 +1,4 @@
-// Reads definitions of assets, operations on them (docs/reference/protocol-assets.md) and holds (protocol-holds.md).
+// Reads definitions of assets, operations on them (docs/internals/protocol-assets.md) and holds (protocol-holds.md).
 // Validators have checked the bounds of the former.
 import { Reader, toHex } from "./bytes.js";
 import { taggedHash } from "./libraries/noble.min.js";

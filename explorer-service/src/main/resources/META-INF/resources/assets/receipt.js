@@ -1,4 +1,4 @@
-// Verifies a receipt: proof that a transaction is final (docs/reference/protocol.md, section 12). Nothing is asked of
+// Verifies a receipt: proof that a transaction is final (docs/internals/protocol.md, section 12). Nothing is asked of
 // anybody.
 import { toAddress } from "./address.js";
 import { fromHex, join, number, Reader, toHex } from "./bytes.js";
@@ -96,7 +96,7 @@ function readAssetBody(reader) {
   return { fee, operations };
 }
 
-/** The policy of a joint account, and who has signed (docs/reference/protocol-joint.md, R-J1 to R-J3). */
+/** The policy of a joint account, and who has signed (docs/internals/protocol-joint.md, R-J1 to R-J3). */
 function readJoint(reader, sender) {
   const [required, count] = reader.take(2);
   const keys = Array.from({ length: count }, () => reader.hex(33));
@@ -242,7 +242,7 @@ export function readRestore(text) {
 }
 
 /**
- * The ledger continues after the restored block, in slots above that of the restore (docs/reference/protocol.md,
+ * The ledger continues after the restored block, in slots above that of the restore (docs/internals/protocol.md,
  * section 11).
  */
 function checkRestore({ height, hash, slot }, headers) {

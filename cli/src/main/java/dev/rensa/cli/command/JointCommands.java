@@ -30,7 +30,7 @@ import picocli.CommandLine.Parameters;
 /** The ceremony of a joint account. The library has its rules, and these commands add files and recovery words. */
 @Command(
         name = "joint",
-        description = "Use an account that needs several signers. See docs/operate/joint-accounts.md.",
+        description = "Use an account that needs several signers. See docs/build/joint-accounts.md.",
         subcommands = ProposeCommands.class)
 public final class JointCommands {
 

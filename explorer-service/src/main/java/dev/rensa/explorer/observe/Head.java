@@ -13,7 +13,7 @@ import java.util.Comparator;
 public record Head(BlockHash hash, long height, Work work, long timestampMillis) {
 
     /**
-     * The order of the fork choice (docs/reference/protocol.md): most work, at equal work the lower hash; the best
+     * The order of the fork choice (docs/internals/protocol.md): most work, at equal work the lower hash; the best
      * comes last. Height does not count.
      */
     public static final Comparator<Head> BY_FORK_CHOICE = Comparator.comparing(Head::work)

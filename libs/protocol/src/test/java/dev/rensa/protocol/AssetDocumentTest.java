@@ -32,7 +32,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Plays the worked example of docs/reference/protocol-assets.md, and checks it against the code, to the byte. */
+/** Plays the worked example of docs/internals/protocol-assets.md, and checks it against the code, to the byte. */
 class AssetDocumentTest {
     private static final DocumentExamples DOCUMENT = new DocumentExamples("protocol-assets.md");
     private static final Genesis GENESIS = AssetVectors.genesis("genesis");

@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 /** The named code blocks of a document in docs. */
 record DocumentExamples(String file) {
     String text() throws IOException {
-        return Files.readString(Path.of("..", "..", "docs", "reference", file));
+        return Files.readString(Path.of("..", "..", "docs", "internals", file));
     }
 
     String block(String name) throws IOException {

@@ -44,7 +44,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The frozen vectors of holds, and the worked example of docs/reference/protocol-holds.md. */
+/** The frozen vectors of holds, and the worked example of docs/internals/protocol-holds.md. */
 class HoldVectorsTest {
 
     private static final DocumentExamples DOCUMENT = new DocumentExamples("protocol-holds.md");

@@ -23,7 +23,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Checks the worked examples of docs/reference/protocol-joint.md against the code, to the byte. */
+/** Checks the worked examples of docs/internals/protocol-joint.md against the code, to the byte. */
 class JointDocumentTest {
 
     private static final DocumentExamples DOCUMENT = new DocumentExamples("protocol-joint.md");

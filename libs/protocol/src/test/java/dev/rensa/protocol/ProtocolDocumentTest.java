@@ -27,7 +27,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Reads the worked examples out of docs/reference/protocol.md and checks them against the code, to the byte. */
+/** Reads the worked examples out of docs/internals/protocol.md and checks them against the code, to the byte. */
 class ProtocolDocumentTest {
 
     private static final DocumentExamples DOCUMENT = new DocumentExamples("protocol.md");

@@ -28,7 +28,7 @@ import java.util.Optional;
  */
 public final class Chain extends StoredChain {
 
-    /** How far a block may be dated ahead of the validating node's clock: R-H6 of docs/reference/protocol.md. */
+    /** How far a block may be dated ahead of the validating node's clock: R-H6 of docs/internals/protocol.md. */
     public static final long MAX_FUTURE_MILLIS = ProofOfWork.MAX_FUTURE_MILLIS;
 
     private final Consensus consensus;

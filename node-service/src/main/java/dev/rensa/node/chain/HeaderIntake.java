@@ -122,7 +122,7 @@ final class HeaderIntake {
         return refused;
     }
 
-    /** P-17 of docs/reference/protocol-peers.md: headers of one answer follow one another. */
+    /** P-17 of docs/internals/protocol-peers.md: headers of one answer follow one another. */
     private static Rejection unlinked(BlockHash hash, BlockHash before) {
         return new Rejection(
                 RejectionReason.MALFORMED,

@@ -12,7 +12,7 @@ import java.util.Arrays;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** R-H2 to R-H9 and R-V1 to R-V3 of docs/reference/protocol.md: the rules for a header given its parent. */
+/** R-H2 to R-H9 and R-V1 to R-V3 of docs/internals/protocol.md: the rules for a header given its parent. */
 final class HeaderRules {
     /** Blocks whose median time a new block must exceed, Bitcoin's number. */
     static final int MEDIAN_BLOCKS = 11;

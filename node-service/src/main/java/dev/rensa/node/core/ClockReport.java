@@ -13,7 +13,7 @@ import java.util.OptionalLong;
  *     peer reports its time
  * @param peers independent peers that were compared
  * @param blockedMillis how long no block can follow the head, because the newest blocks are dated ahead of this clock
- *     (R-H5 and R-H6 of docs/reference/protocol.md); 0 normally
+ *     (R-H5 and R-H6 of docs/internals/protocol.md); 0 normally
  */
 public record ClockReport(State state, OptionalLong offsetMillis, int peers, long blockedMillis) {
 

@@ -186,7 +186,7 @@ public final class CompactBlocks {
     }
 
     /**
-     * Rule P-13 of docs/reference/protocol-peers.md: a form with one id twice is not tried, and others of the block
+     * Rule P-13 of docs/internals/protocol-peers.md: a form with one id twice is not tried, and others of the block
      * still are.
      */
     private @Nullable Rebuild begin(PeerLink link, Message.CompactBlock compact, BlockHash hash) {

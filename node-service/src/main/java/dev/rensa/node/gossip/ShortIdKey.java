@@ -8,7 +8,7 @@ import dev.rensa.protocol.crypto.TransactionId;
 import java.nio.ByteBuffer;
 
 /**
- * Computes the short transaction ids of one compact block of one sender (docs/reference/protocol-peers.md, section 5;
+ * Computes the short transaction ids of one compact block of one sender (docs/internals/protocol-peers.md, section 5;
  * based on BIP 152). The key is derived from the block, which takes work to make, and from the sender's salt. An
  * attacker therefore cannot prepare collisions, and an accidental collision affects only one node.
  */

@@ -1,4 +1,4 @@
-/// Joining a network with only a join text (docs/reference/protocol-peers.md §10): the command `join`, and the node
+/// Joining a network with only a join text (docs/internals/protocol-peers.md §10): the command `join`, and the node
 /// that answers.
 ///
 /// The command connects like any peer, so permission, encryption and budgets need no rules of their own. It is no part

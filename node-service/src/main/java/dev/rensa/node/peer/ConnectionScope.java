@@ -90,7 +90,7 @@ record ConnectionScope(
     }
 
     /**
-     * P-7 and P-8 of docs/reference/protocol-peers.md: the peer must have the same network and group, must not be this
+     * P-7 and P-8 of docs/internals/protocol-peers.md: the peer must have the same network and group, must not be this
      * node, and must be on the allow-list if one is set.
      */
     private Optional<Rejection> check(Hello hello, ConnectionPurpose purpose, PeerAddress remote) {

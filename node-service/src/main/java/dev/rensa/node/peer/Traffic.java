@@ -13,7 +13,7 @@ import java.util.stream.Stream;
  */
 public final class Traffic {
 
-    /** The labels of the counters: the names of the types in docs/reference/protocol-peers.md, in lower case. */
+    /** The labels of the counters: the names of the types in docs/internals/protocol-peers.md, in lower case. */
     private static final List<String> TYPES = Arrays.stream(FrameType.values())
             .map(type -> type.name().toLowerCase(Locale.ROOT))
             .toList();

@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
 
-/** Handles the CONSENSUS messages of peers (docs/reference/protocol-peers.md §9). Writer thread only. */
+/** Handles the CONSENSUS messages of peers (docs/internals/protocol-peers.md §9). Writer thread only. */
 final class ConsensusInbox {
     private final Detours detours;
     private final ChainView chain;

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * Routes messages around missing links between validators (rule P-31 in docs/reference/protocol-peers.md). Each
+ * Routes messages around missing links between validators (rule P-31 in docs/internals/protocol-peers.md). Each
  * validator announces the validators that it cannot reach, and its peers forward the messages of those validators. In a
  * full mesh all lists are empty, so nothing is forwarded. Writer thread only.
  *

@@ -15,7 +15,7 @@ import dev.rensa.protocol.verdict.RejectionReason;
 import java.nio.ByteBuffer;
 import java.util.List;
 
-/** The additional peer messages of quorum networks (docs/reference/protocol-peers.md, section 9). */
+/** The additional peer messages of quorum networks (docs/internals/protocol-peers.md, section 9). */
 sealed interface QuorumMessage {
 
     /** Maximum number of votes per message: enough for all validators in several slots. */

@@ -22,7 +22,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * Decides when this validator proposes a block and which votes it casts (docs/reference/protocol.md §11). {@link #step}
+ * Decides when this validator proposes a block and which votes it casts (docs/internals/protocol.md §11). {@link #step}
  * performs all actions that the current state permits. Call it after every change and at each tick. Writer thread
  * only.
  *

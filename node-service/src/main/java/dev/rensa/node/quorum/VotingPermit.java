@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Decides when this node may vote after a start (docs/reference/protocol.md §11, "Returning without votes"). A node
+ * Decides when this node may vote after a start (docs/internals/protocol.md §11, "Returning without votes"). A node
  * whose store lacks votes that its key has cast could contradict them. One rule covers a lost volume, a new validator,
  * block 0 and a restore, because an empty store cannot tell them apart. Writer thread only.
  *

@@ -1,5 +1,5 @@
 /// The consensus of quorum networks: named validators agree on one block after another by votes
-/// (docs/reference/protocol.md §11).
+/// (docs/internals/protocol.md §11).
 ///
 /// **The protocol is Simplex** (Chan and Pass, TCC 2023), with one difference. A validator does not build a new block
 /// on a block that is notarized and not yet final. It proposes the same block again. So at most one block is undecided
@@ -8,7 +8,7 @@
 ///
 /// **An exhaustive search tests the voting rules on these classes,** and not on a model of them. The forks that it
 /// found lay in details of `VotingPermit` and `OwnVotes` that a model would leave out
-/// (docs/reference/voting-search.md).
+/// (docs/internals/voting-search.md).
 ///
 /// **The rest of the node sees only final blocks.** {@link dev.rensa.node.quorum.QuorumNode} stands between the
 /// connections and the node. It runs the votes and hands final blocks on. Sync, relay and snapshots work as on other

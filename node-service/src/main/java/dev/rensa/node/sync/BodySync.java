@@ -348,7 +348,7 @@ final class BodySync {
         }
     }
 
-    /** P-18 of docs/reference/protocol-peers.md: bodies come in request order, each once, and only if requested. */
+    /** P-18 of docs/internals/protocol-peers.md: bodies come in request order, each once, and only if requested. */
     private static boolean isAnswer(List<EncodedBody> bodies, BodyRequest request) {
         Iterator<BlockHash> asked = request.hashes.iterator();
         for (EncodedBody body : bodies) {
@@ -410,7 +410,7 @@ final class BodySync {
         if (rejection.reason().fault() == Fault.OURS) {
             listener.branchRefused(peer.link().key(), rejection);
         } else if (rejection.reason().fault() == Fault.SENDER && state.equals(Optional.of(BlockState.HEADER_ONLY))) {
-            // docs/reference/protocol.md, block bodies: the root binds the body to the header, so a wrong body says
+            // docs/internals/protocol.md, block bodies: the root binds the body to the header, so a wrong body says
             // nothing about the block. Others may have the right one.
             peer.lacks(block, clock.millis() + LACKING_MILLIS);
             window.giveBack(block);

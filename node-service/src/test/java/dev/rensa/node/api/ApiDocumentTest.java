@@ -18,14 +18,14 @@ import org.junit.jupiter.api.Test;
 /** Reads the example of docs/reference/api-node.md as the node reads a request. */
 class ApiDocumentTest {
 
-    private static final Path DOCUMENTS = Path.of("..", "docs", "reference");
+    private static final Path DOCUMENTS = Path.of("..", "docs");
 
     @Test
     void shouldShowTheTransactionOfTheProtocolAsJson() throws IOException {
         ObjectMapper json = new ObjectMapper();
         new NodeHttp(() -> new ApiSettings(Optional.empty(), Optional.empty(), 1_000, 10, Set.of())).customize(json);
-        String example = only("api-node.md", "```json\n(.*?)```");
-        String id = only("protocol.md", "(?m)^id +([0-9a-f]{64})$");
+        String example = only("reference/api-node.md", "```json\n(.*?)```");
+        String id = only("internals/protocol.md", "(?m)^id +([0-9a-f]{64})$");
 
         Transaction transaction = TransactionRequests.ofJson(
                 json.readValue(example, TransactionRequest.class),

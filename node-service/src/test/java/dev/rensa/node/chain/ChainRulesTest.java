@@ -22,7 +22,7 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 
-/** Each rule of docs/reference/protocol.md, broken once. */
+/** Each rule of docs/internals/protocol.md, broken once. */
 class ChainRulesTest {
     private static final long NOW = TestNetwork.START_MILLIS + 3_600_000;
     private static final PublicKey MINER = account(50);

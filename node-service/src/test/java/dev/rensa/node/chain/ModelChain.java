@@ -157,7 +157,7 @@ public final class ModelChain {
         return stateRoot(node(block.hash()).accounts());
     }
 
-    /** The state root as docs/reference/protocol.md says it, with nothing saved. */
+    /** The state root as docs/internals/protocol.md says it, with nothing saved. */
     public static Hash stateRoot(SortedMap<PublicKey, Account> accounts) {
         Map<Integer, List<byte[]>> buckets = new HashMap<>();
         accounts.forEach((key, account) -> {

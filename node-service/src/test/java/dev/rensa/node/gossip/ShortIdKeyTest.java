@@ -14,7 +14,7 @@ class ShortIdKeyTest {
             TransactionId.fromHex("202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f");
     private static final long SALT = 0x0123_4567_89ab_cdefL;
 
-    /** The example of docs/reference/protocol-peers.md, section 8. */
+    /** The example of docs/internals/protocol-peers.md, section 8. */
     @Test
     void shouldKeepToTheWorkedExample() {
         ShortIdKey key = ShortIdKey.of(BLOCK, SALT);

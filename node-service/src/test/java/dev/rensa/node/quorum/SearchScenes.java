@@ -19,7 +19,7 @@ import java.util.List;
 
 /**
  * The scenes of the search. Each has a short form for every change, a deep form for a release, and a weakened rule
- * under which the short form must fork. The table in docs/reference/voting-search.md states these bounds.
+ * under which the short form must fork. The table in docs/internals/voting-search.md states these bounds.
  */
 @SuppressWarnings("ImmutableEnumChecker") // A scene changes only while its constant builds it.
 enum SearchScenes {

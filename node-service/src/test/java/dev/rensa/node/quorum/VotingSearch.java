@@ -15,7 +15,7 @@ import java.util.Set;
 /**
  * Visits every <i>history</i> of a scene: each list of certificates that the product's validators can sign together
  * with a liar, and each moment in it at which a volume can be lost. The search is bounded, and it is no proof.
- * docs/reference/voting-search.md says what it leaves out. {@link SearchLoader} runs it.
+ * docs/internals/voting-search.md says what it leaves out. {@link SearchLoader} runs it.
  *
  * <p>Validators affect each other only by proposals, certificates and answers, and the liar signs everything. So the
  * search keeps the runs of each validator apart, and never lists their combinations.

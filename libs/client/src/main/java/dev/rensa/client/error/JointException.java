@@ -13,7 +13,7 @@ public final class JointException extends RensaException {
         this.code = code;
     }
 
-    /** The problem code, such as {@code too-few-signatures}. docs/operate/joint-accounts.md lists them. */
+    /** The problem code, such as {@code too-few-signatures}. docs/build/joint-accounts.md lists them. */
     public String code() {
         return code;
     }

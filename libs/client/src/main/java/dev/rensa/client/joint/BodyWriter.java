@@ -5,7 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;
 import java.util.HexFormat;
 
-/** Writes canonical bytes (docs/reference/protocol.md, 1), as hexadecimal digits. */
+/** Writes canonical bytes (docs/internals/protocol.md, 1), as hexadecimal digits. */
 final class BodyWriter {
 
     /** The last day of a lot that does not expire. */

@@ -17,7 +17,7 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * Writes one operation on a hold (docs/reference/protocol-holds.md). Each such operation has the hold's whole terms. A
+ * Writes one operation on a hold (docs/internals/protocol-holds.md). Each such operation has the hold's whole terms. A
  * new hold gets them from its request, and the others from the node. Terms have the fields of the node's API here.
  */
 final class HoldWriter {

@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.function.Function;
 
 /**
- * Turns requested operations into those of the ledger (docs/reference/protocol-assets.md). For example, a transfer of
+ * Turns requested operations into those of the ledger (docs/internals/protocol-assets.md). For example, a transfer of
  * 50 POINT becomes one operation for each lot that it takes from, with the asset's id and the amount in units.
  */
 final class OperationWriter {

@@ -6,7 +6,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A restore from a backup (docs/reference/protocol.md, 11). The ledger continues after this block, in slots above this
+ * A restore from a backup (docs/internals/protocol.md, 11). The ledger continues after this block, in slots above this
  * one.
  *
  * @param hash in hexadecimal digits

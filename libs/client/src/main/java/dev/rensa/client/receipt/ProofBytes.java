@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Reads canonical bytes (docs/reference/protocol.md, 1), and hashes them. Wrong input throws {@link
+ * Reads canonical bytes (docs/internals/protocol.md, 1), and hashes them. Wrong input throws {@link
  * IllegalArgumentException}.
  */
 final class ProofBytes {

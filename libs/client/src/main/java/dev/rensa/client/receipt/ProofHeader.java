@@ -1,6 +1,6 @@
 package dev.rensa.client.receipt;
 
-/** What a verifier needs of a block's header (docs/reference/protocol.md, 5). Hashes are in hexadecimal digits. */
+/** What a verifier needs of a block's header (docs/internals/protocol.md, 5). Hashes are in hexadecimal digits. */
 record ProofHeader(
         String hash,
         long rules,

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * Reads an operation on a hold (docs/reference/protocol-holds.md) into the fields that the wallet's API uses. It gets no
+ * Reads an operation on a hold (docs/internals/protocol-holds.md) into the fields that the wallet's API uses. It gets no
  * {@code recipient} and no {@code quantity}, so that no program takes a hold for a payment.
  */
 final class ProvenHold {

@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/** Reads and verifies the end of a joint account's transaction (docs/reference/protocol-joint.md). */
+/** Reads and verifies the end of a joint account's transaction (docs/internals/protocol-joint.md). */
 final class ProvenSigners {
 
     private static final int MAX_KEYS = 15;

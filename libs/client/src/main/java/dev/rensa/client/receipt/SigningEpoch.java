@@ -5,7 +5,7 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * The validators between two changes (docs/reference/protocol.md, 11).
+ * The validators between two changes (docs/internals/protocol.md, 11).
  *
  * @param validators their keys in ascending order
  */

@@ -8,7 +8,7 @@ import java.util.Locale;
 import java.util.stream.Stream;
 
 /**
- * What a verifier needs of a genesis document (docs/reference/protocol.md, 7). The hash commits to every field, so a
+ * What a verifier needs of a genesis document (docs/internals/protocol.md, 7). The hash commits to every field, so a
  * document that nodes would refuse matches no receipt, and the bounds of its fields need no check here.
  *
  * @param hash of block 0, in hexadecimal digits like the keys

@@ -14,7 +14,7 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An account after the latest block that a checkpoint header commits to, with the proof (docs/reference/protocol.md
+ * An account after the latest block that a checkpoint header commits to, with the proof (docs/internals/protocol.md
  * §6). {@link #verify} checks it against a header that the caller trusts.
  *
  * @param balance in mon

@@ -1,4 +1,4 @@
-/// Assets: their definitions, days and totals (docs/reference/protocol-assets.md).
+/// Assets: their definitions, days and totals (docs/internals/protocol-assets.md).
 ///
 /// **Amounts are plain integers of an asset's smallest unit.** Only the definition knows the decimals, and it converts
 /// between units and text.

@@ -18,7 +18,7 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * Applies one operation on a hold (docs/reference/protocol-holds.md). The caller rolls back after a rejection, and moves
+ * Applies one operation on a hold (docs/internals/protocol-holds.md). The caller rolls back after a rejection, and moves
  * the coins by their {@link Effect}s.
  *
  * <p>A hold ends by the deletion of its entry. Taking it twice, or taking and releasing it, therefore fails like an

@@ -39,7 +39,7 @@ import dev.rensa.protocol.verdict.Rejection;
 import dev.rensa.protocol.verdict.RejectionReason;
 import java.util.Optional;
 
-/** Applies one operation of a sender (docs/reference/protocol-assets.md). The caller rolls back after a rejection. */
+/** Applies one operation of a sender (docs/internals/protocol-assets.md). The caller rolls back after a rejection. */
 public final class OperationRules {
 
     /** See {@link Day#MAX_AHEAD}. */

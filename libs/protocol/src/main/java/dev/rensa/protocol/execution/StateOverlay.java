@@ -124,7 +124,7 @@ public final class StateOverlay implements StateReader {
     }
 
     /**
-     * Each holder of a lot has the marker of a known account (docs/reference/protocol-assets.md), which saves its read.
+     * Each holder of a lot has the marker of a known account (docs/internals/protocol-assets.md), which saves its read.
      */
     private void readRemaining() {
         List<Slot> unread = slots.values().filter(slot -> slot.before == null).toList();

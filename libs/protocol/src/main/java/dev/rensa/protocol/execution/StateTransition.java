@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Applies transactions and blocks to a state (docs/reference/protocol.md §4 and §5). The result depends on the
+ * Applies transactions and blocks to a state (docs/internals/protocol.md §4 and §5). The result depends on the
  * arguments alone, and a rejection leaves the state unchanged.
  */
 public final class StateTransition {

@@ -268,7 +268,7 @@ public record Genesis(
         return height > 0 && height % checkpointInterval == 0;
     }
 
-    /** The canonical encoding, which docs/reference/protocol.md lays out. */
+    /** The canonical encoding, which docs/internals/protocol.md lays out. */
     public byte[] toBytes() {
         return GenesisEncoding.encode(this);
     }

@@ -20,7 +20,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /**
- * The canonical encoding of a genesis (docs/reference/protocol.md). It is also available in pages, so that a node can
+ * The canonical encoding of a genesis (docs/internals/protocol.md). It is also available in pages, so that a node can
  * send a large genesis without a second copy in memory.
  */
 public final class GenesisEncoding {

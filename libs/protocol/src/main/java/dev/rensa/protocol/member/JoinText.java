@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * What a new node needs to join a network (docs/reference/protocol-peers.md §10). The text is public and permits
+ * What a new node needs to join a network (docs/internals/protocol-peers.md §10). The text is public and permits
  * nothing. It has only letters and digits, so that neither a shell nor a chat program changes it.
  *
  * @param peer the peer port of the inviting node

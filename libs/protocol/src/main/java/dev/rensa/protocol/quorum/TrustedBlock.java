@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
  * not one that contains this block.
  *
  * <p>A ledger that was restored up to this block continues far above the slots of the lost history
- * (docs/reference/protocol.md §11, "Restoring a ledger"). So no validator signs twice for a slot, and no lost vote or
+ * (docs/internals/protocol.md §11, "Restoring a ledger"). So no validator signs twice for a slot, and no lost vote or
  * certificate counts again.
  *
  * @param slot the ledger continues after this slot; 0 if it was not restored at this block

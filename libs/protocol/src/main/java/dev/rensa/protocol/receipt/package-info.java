@@ -1,4 +1,4 @@
-/// Receipts: documents that prove offline that a payment is final (docs/reference/protocol.md, section 12).
+/// Receipts: documents that prove offline that a payment is final (docs/internals/protocol.md, section 12).
 ///
 /// **Verifying a receipt needs only the genesis document.** A receipt contains the transaction, the headers up to a
 /// certificate, and one certified header for each change of the validators. Each vote names its validator set, so a

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A proof of one entry of a state that needs only a header to verify (docs/reference/protocol.md §6). The header at a
+ * A proof of one entry of a state that needs only a header to verify (docs/internals/protocol.md §6). The header at a
  * checkpoint height contains the state root of the block one interval below it. A verifier has to trust only that
  * header.
  *

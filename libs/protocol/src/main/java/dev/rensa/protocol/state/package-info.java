@@ -1,4 +1,4 @@
-/// The entries of the state, the commitment to all of them (docs/reference/protocol.md §6), and proofs of single
+/// The entries of the state, the commitment to all of them (docs/internals/protocol.md §6), and proofs of single
 /// accounts.
 ///
 /// **Why block 0 has no state root.** A header commits to the accounts one checkpoint interval earlier, which

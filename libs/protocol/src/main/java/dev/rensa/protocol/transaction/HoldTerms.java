@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * What a payer has reserved for a payee (docs/reference/protocol-holds.md). Every operation on a hold repeats these terms,
+ * What a payer has reserved for a payee (docs/internals/protocol-holds.md). Every operation on a hold repeats these terms,
  * so its effects follow without a state. The hold's id is their hash, so no node can misstate them.
  *
  * @param held what the payee may take

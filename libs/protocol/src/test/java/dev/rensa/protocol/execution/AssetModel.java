@@ -13,7 +13,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The rules of docs/reference/protocol-assets.md and protocol-holds.md, written again with maps and big integers. It uses
+ * The rules of docs/internals/protocol-assets.md and protocol-holds.md, written again with maps and big integers. It uses
  * no class of the protocol. Unlike the real state, it searches for expired lots whenever time passes, and adds up a journal for its
  * totals.
  */

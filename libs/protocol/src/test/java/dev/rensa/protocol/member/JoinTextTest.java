@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 
 class JoinTextTest {
 
-    /** Made by another program, from docs/reference/protocol-peers.md. */
+    /** Made by another program, from docs/internals/protocol-peers.md. */
     private static final String WORD = "join2iuq7qd0ravhuahgdpdcg4ebvbx8zrhl3378kw5mmuat59l1fx52zgo4gfy6ymi40f"
             + "4g0kjaevfa3yoq2nvpxeormm0lic3p0lqwgurjdvt1flvvolpe7natre5vhxmgewgy5p5je2sfg0jj2v"
             + "u8z1izggm2cswx0lavrrj3zy86hk74dz5xvh796nhl4du5efo1clhp2ve1q";

@@ -15,7 +15,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * State roots (docs/reference/protocol.md §6): the commitment to all accounts after each block at a multiple of the
+ * State roots (docs/internals/protocol.md §6): the commitment to all accounts after each block at a multiple of the
  * checkpoint interval, keyed by that block's hash. The writer only takes a snapshot when such a block is connected.
  * Hashing runs in the background and may take a whole interval. The root of a bucket stays valid until one of its
  * accounts changes, on any branch, so only the buckets changed since the last root are hashed.

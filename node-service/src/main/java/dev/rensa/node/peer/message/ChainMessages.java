@@ -15,7 +15,7 @@ import dev.rensa.protocol.verdict.RejectionReason;
 import dev.rensa.protocol.work.Work;
 import java.util.List;
 
-/** The bodies of the messages that carry tips, headers and whole blocks (docs/reference/protocol-peers.md §3). */
+/** The bodies of the messages that carry tips, headers and whole blocks (docs/internals/protocol-peers.md §3). */
 final class ChainMessages {
 
     /** A block hash, the length of the body and its count of transactions. */

@@ -15,7 +15,7 @@ import dev.rensa.protocol.verdict.RejectionReason;
 import dev.rensa.protocol.work.Work;
 import java.util.List;
 
-/** Encodes compact blocks and the messages that complete them (docs/reference/protocol-peers.md, section 5). */
+/** Encodes compact blocks and the messages that complete them (docs/internals/protocol-peers.md, section 5). */
 final class CompactBlockMessages {
 
     /** A compact block without transactions. */

@@ -10,7 +10,7 @@ import dev.rensa.protocol.crypto.BlockHash;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 
-/** The bodies of the messages for a node that knows only a join text (docs/reference/protocol-peers.md §10). */
+/** The bodies of the messages for a node that knows only a join text (docs/internals/protocol-peers.md §10). */
 final class JoinMessages {
 
     private static final int EMPTY_INVITATION_BYTES =

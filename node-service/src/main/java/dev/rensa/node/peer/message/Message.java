@@ -149,7 +149,7 @@ public sealed interface Message {
     /**
      * Answers {@link GetStateRoots}.
      *
-     * @param pages the 256 pages of bucket roots (docs/reference/protocol.md §6), each its canonical bytes; none if the
+     * @param pages the 256 pages of bucket roots (docs/internals/protocol.md §6), each its canonical bytes; none if the
      *     sender does not keep that state
      */
     record StateRoots(BlockHash block, List<ByteBuffer> pages) implements Message {

@@ -6,7 +6,7 @@ import dev.rensa.protocol.codec.MalformedException;
 
 /**
  * A message as the payload of a frame: one byte for the type, then its canonical body
- * (docs/reference/protocol-peers.md). {@link FrameType} lists the types and their codecs.
+ * (docs/internals/protocol-peers.md). {@link FrameType} lists the types and their codecs.
  *
  * <p>Stateless and thread-safe.
  */

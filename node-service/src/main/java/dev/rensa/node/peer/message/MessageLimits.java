@@ -3,7 +3,7 @@ package dev.rensa.node.peer.message;
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.crypto.BlockHash;
 
-/** The size limits of messages. Part of the protocol: both sides must agree (docs/reference/protocol-peers.md). */
+/** The size limits of messages. Part of the protocol: both sides must agree (docs/internals/protocol-peers.md). */
 public final class MessageLimits {
 
     /** Maximum number of addresses in {@link Message.Peers}. */

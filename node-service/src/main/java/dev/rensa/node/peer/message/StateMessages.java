@@ -12,7 +12,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The bodies of the messages that carry account states (docs/reference/protocol-peers.md §3). */
+/** The bodies of the messages that carry account states (docs/internals/protocol-peers.md §3). */
 final class StateMessages {
 
     /** A u16 length, a bitmap of 32 bytes, 256 roots. */

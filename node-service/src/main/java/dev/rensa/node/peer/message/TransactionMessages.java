@@ -13,7 +13,7 @@ import dev.rensa.protocol.verdict.RejectionReason;
 import java.util.List;
 import java.util.function.Function;
 
-/** The bodies of the messages that relay transactions (docs/reference/protocol-peers.md §3). */
+/** The bodies of the messages that relay transactions (docs/internals/protocol-peers.md §3). */
 final class TransactionMessages {
 
     static final BodyCodec<AnnounceTransactions> ANNOUNCEMENT =

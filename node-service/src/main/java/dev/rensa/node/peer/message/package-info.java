@@ -1,4 +1,4 @@
-/// The messages between nodes, their encodings and their frames (docs/reference/protocol-peers.md). No sockets.
+/// The messages between nodes, their encodings and their frames (docs/internals/protocol-peers.md). No sockets.
 @NullMarked
 package dev.rensa.node.peer.message;
 

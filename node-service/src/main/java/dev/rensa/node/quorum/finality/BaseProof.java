@@ -19,7 +19,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Proves a checkpoint with its validators and ballots, without the headers before it (docs/reference/protocol.md §11,
+ * Proves a checkpoint with its validators and ballots, without the headers before it (docs/internals/protocol.md §11,
  * "Beginning at a checkpoint"). Immutable.
  *
  * <p>Example: a new node begins at checkpoint 5,000 of a ledger whose validators changed at height 700.

@@ -22,7 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Headers by descending height, with some certificates and the ballots of their seals (docs/reference/protocol-peers.md
+ * Headers by descending height, with some certificates and the ballots of their seals (docs/internals/protocol-peers.md
  * §3).
  */
 final class OldHeaderPages {

@@ -1,4 +1,4 @@
-/// The switch of a running network to the next version of the rules (docs/reference/protocol.md, "Versions of the
+/// The switch of a running network to the next version of the rules (docs/internals/protocol.md, "Versions of the
 /// rules").
 ///
 /// **All validators must be armed.** A quorum could switch, but it would leave no spare validator. Each voter checks

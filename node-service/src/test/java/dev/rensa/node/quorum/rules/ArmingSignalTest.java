@@ -11,7 +11,7 @@ import dev.rensa.protocol.crypto.Signature;
 import java.util.HexFormat;
 import org.junit.jupiter.api.Test;
 
-/** The bytes of a signal as docs/reference/protocol.md lays them out. */
+/** The bytes of a signal as docs/internals/protocol.md lays them out. */
 class ArmingSignalTest {
 
     private static final HexFormat HEX = HexFormat.of();

@@ -39,7 +39,7 @@ class DocumentLinksTest {
     void shouldLinkToFilesAndHeadingsThatExist() throws IOException {
         List<Path> documents = documents();
 
-        assertThat(documents).contains(ROOT.resolve("README.md"), ROOT.resolve("docs/reference/protocol.md"));
+        assertThat(documents).contains(ROOT.resolve("README.md"), ROOT.resolve("docs/internals/protocol.md"));
         assertThat(documents.stream().map(Markdown::read).flatMap(DocumentLinksTest::brokenLinks))
                 .isEmpty();
     }

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Three signers follow docs/operate/joint-accounts.md, with recovery words, OpenSSL and SoftHSM. */
+/** Three signers follow docs/build/joint-accounts.md, with recovery words, OpenSSL and SoftHSM. */
 @Tag("system")
 class JointGuideIT {
 
@@ -30,7 +30,7 @@ class JointGuideIT {
                     .run("up", "--quorum", "1", "--no-build", "--port-offset", "" + LocalPorts.freeOffset());
             assertThat(up.exitCode()).as(up.output()).isZero();
 
-            Tutorial.read("operate/joint-accounts.md")
+            Tutorial.read("build/joint-accounts.md")
                     .replacing("--words bank-words.txt", "--words bank-words.txt --yes")
                     .play(work, home, "");
 

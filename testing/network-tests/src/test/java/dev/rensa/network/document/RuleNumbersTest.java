@@ -21,11 +21,11 @@ class RuleNumbersTest {
     @Test
     void shouldNameTheSameRulesInCodeAndDocuments() throws IOException {
         Set<String> documented = rulesIn(
-                "docs/reference/protocol.md",
-                "docs/reference/protocol-assets.md",
-                "docs/reference/protocol-joint.md",
-                "docs/reference/protocol-holds.md",
-                "docs/reference/protocol-peers.md");
+                "docs/internals/protocol.md",
+                "docs/internals/protocol-assets.md",
+                "docs/internals/protocol-joint.md",
+                "docs/internals/protocol-holds.md",
+                "docs/internals/protocol-peers.md");
 
         assertThat(documented).contains("R-T1", "R-A1", "P-1");
         assertThat(rulesIn("libs/protocol/src/main/java", "node-service/src/main/java"))

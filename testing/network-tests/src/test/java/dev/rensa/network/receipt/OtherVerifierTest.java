@@ -16,13 +16,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvFileSource;
 
 /**
- * A second implementation of receipts, in Python, reads the example of docs/reference/protocol.md. It was written from
+ * A second implementation of receipts, in Python, reads the example of docs/internals/protocol.md. It was written from
  * that document alone, so it shows that the document suffices. {@code -Dseed=N} repeats the changes of a run.
  */
 @Tag("system")
 @Tag("long")
 class OtherVerifierTest {
-    private static final Path DOCUMENT = Path.of(System.getProperty("rensa.root"), "docs/reference/protocol.md");
+    private static final Path DOCUMENT = Path.of(System.getProperty("rensa.root"), "docs/internals/protocol.md");
     private static final int CHANGES = 25;
 
     @TempDir
