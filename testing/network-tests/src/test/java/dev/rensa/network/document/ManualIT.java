@@ -21,8 +21,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Runs the commands of the README and of the guides, with curl, jq, OpenSSL and Python. The tests share the
- * network that those commands start. Their order matters, because the guides create an API key, and the README's last
- * sections delete the network. The README is pasted into zsh if that is installed.
+ * network that those commands start. Their order matters, because the guides create an API key, and the tour's last
+ * sections delete the network. The README and the tour are pasted into zsh if that is installed.
  */
 @Tag("system")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -83,10 +83,11 @@ class ManualIT {
 
     @Test
     @Order(1)
-    void shouldPayOnTheReadmesValidators() throws IOException {
+    void shouldPayOnTheReadmesValidatorsAndCrashOne() throws IOException {
         String readme = Tutorial.read("../README.md").text();
+        String tour = Tutorial.read("start/tour.md").text();
 
-        play(readme.substring(0, readme.indexOf(MINERS)), Zsh.isInstalled());
+        play(readme + tour.substring(0, tour.indexOf(MINERS)), Zsh.isInstalled());
     }
 
     @Test
@@ -109,10 +110,10 @@ class ManualIT {
     @Test
     @Order(3)
     @Tag("long")
-    void shouldStartTheReadmesOtherNetworks() throws IOException {
-        String readme = Tutorial.read("../README.md").text();
+    void shouldStartTheToursOtherNetworks() throws IOException {
+        String tour = Tutorial.read("start/tour.md").text();
 
-        play(readme.substring(readme.indexOf(MINERS)), Zsh.isInstalled());
+        play(tour.substring(tour.indexOf(MINERS)), Zsh.isInstalled());
     }
 
     /** The guides' statements expect all payments on one day. */

@@ -34,6 +34,13 @@ class TutorialTest {
                 .isEqualTo(Tutorial.read("../README.md").blocks());
     }
 
+    @Test
+    void shouldHaveTheSameCommandsInBothTours() throws IOException {
+        assertThat(Tutorial.read("start/tour.ja.md").blocks())
+                .isNotEmpty()
+                .isEqualTo(Tutorial.read("start/tour.md").blocks());
+    }
+
     private static List<String> indented(Tutorial tutorial) {
         return tutorial.text().lines().filter(line -> line.startsWith("    ./")).toList();
     }
