@@ -131,6 +131,7 @@ class ArchiveTest {
                 .containsOnly(
                         "CONTRIBUTING.md",
                         "testing/benchmarks/README.md",
+                        "testing/network-tests/src/test/resources/released/README.md",
                         "libs/protocol/src/test/resources/vectors/README.md");
     }
 
