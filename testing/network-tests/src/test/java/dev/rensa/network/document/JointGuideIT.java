@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Three signers follow docs/build/joint-accounts.md, with recovery words, OpenSSL and SoftHSM. */
+/** Signers follow docs/build/joint-accounts.md, with recovery words, OpenSSL and SoftHSM. */
 @Tag("system")
 class JointGuideIT {
 
@@ -31,10 +31,10 @@ class JointGuideIT {
             assertThat(up.exitCode()).as(up.output()).isZero();
 
             Tutorial.read("build/joint-accounts.md")
-                    .replacing("--words bank-words.txt", "--words bank-words.txt --yes")
+                    .replacing("--words ", "--yes --words ")
                     .play(work, home, "");
 
-            assertThat(rensa.run("balance", "florist-new").output()).contains("500");
+            assertThat(rensa.run("balance", "florist").output()).contains("500");
         } finally {
             rensa.run("reset", "--yes");
         }
