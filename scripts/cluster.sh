@@ -1,17 +1,7 @@
 # Builds the images that the tests on a Kubernetes cluster need, loads them into it, and runs these tests.
 
-# The version that ClusterUpgradeIT upgrades from.
-CLUSTER_RELEASED=4eac4c9
-# The first release with validators. The tests upgrade its chart, its programs and its rules.
-CLUSTER_RELEASED_QUORUM=a892541d
-# The last release whose links between nodes are not encrypted by default. ./rensa test upgrade replaces its validators too.
-CLUSTER_RELEASED_PLAIN=105ee3c9
-# The last release, which .ci/rehearsal and ./rensa test upgrade start from.
-CLUSTER_RELEASED_LAST=85079294
-# The release before the last one. Its nodes still work as peers, but wallet and explorer refuse them. Its wallet's payments need a conversion.
-CLUSTER_RELEASED_BEFORE_LAST=41891b9b
-# The first release with tills. ./rensa test upgrade converts its database while its wallet runs.
-CLUSTER_RELEASED_SALES=12932791
+# The last release, 0.8. The tests of upgrades, the rehearsal and the benchmarks' comparisons start from it.
+CLUSTER_RELEASED=241367f3
 CLUSTER_TAG=cluster-test
 
 cluster_test() {
@@ -20,7 +10,7 @@ cluster_test() {
         || fail "Set RENSA_CLUSTER_LOAD to a command that loads an image archive, such as 'kind load image-archive'."
     ! kubetools_find || export PATH=$PATH:$kubetools
     kubectl get nodes >/dev/null || fail "The cluster of $KUBECONFIG does not respond."
-    local released=$home/released/$CLUSTER_RELEASED released_quorum=$home/released/$CLUSTER_RELEASED_QUORUM
+    local released=$home/released/$CLUSTER_RELEASED
     jdk_use
     images_program
     if [ "${1:-}" = --native ]; then
@@ -33,20 +23,18 @@ cluster_test() {
     fi
     RENSA_TAG=$CLUSTER_TAG images_build_for_trial --own-base --aot
     cluster_build_postgresql
-    local tests='Cluster*IT,RollingUpgradeIT' images=(rensa/{node,wallet,explorer,test-postgresql}:"$CLUSTER_TAG")
+    local tests='Cluster*IT' images=(rensa/{node,wallet,explorer,test-postgresql}:"$CLUSTER_TAG")
     if git -C "$root" cat-file -e "$CLUSTER_RELEASED^{commit}" 2>/dev/null; then
-        cluster_build_released "$CLUSTER_RELEASED" "$released"
-        cluster_build_released "$CLUSTER_RELEASED_QUORUM" "$released_quorum"
-        images+=(rensa/{node,wallet,explorer}:{"$CLUSTER_RELEASED","$CLUSTER_RELEASED_QUORUM"})
+        cluster_build_released
+        images+=(rensa/{node,wallet,explorer}:"$CLUSTER_RELEASED")
     else
         say "The tests of upgrades are skipped: this checkout lacks commit $CLUSTER_RELEASED. Use git fetch --unshallow."
-        tests='Cluster*IT,!ClusterUpgradeIT,!ClusterKeysIT#*ByAnUpgrade'
+        tests='Cluster*IT,!ClusterUpgradeIT'
     fi
     images_load "$RENSA_CLUSTER_LOAD" "${images[@]}"
     cluster_run "$tests" \
         "-Dcluster.tag=$CLUSTER_TAG" "-Dcluster.released.tag=$CLUSTER_RELEASED" \
-        "-Dcluster.released.chart=$released/helm/rensa" "-Dcluster.quorum.chart=$released_quorum/helm/rensa" \
-        "-Dcluster.quorum.tag=$CLUSTER_RELEASED_QUORUM" "-Dreleased.quorum.checkout=$released_quorum" "$@"
+        "-Dcluster.released.chart=$released/helm/rensa" "$@"
 }
 
 # Runs the shared part of ./rensa kind and ./rensa minikube, and both kinds of discovery.
@@ -61,47 +49,40 @@ cluster_run() {
     test_packaged "$@" -Dit.tags=cluster -Dnetwork.forks=1
 }
 
-# Takes a commit and a folder.
+# Writes the sources of the last release into its folder, once.
 cluster_unpack() {
-    [ -d "$2/helm" ] || { git -C "$root" cat-file -e "$1^{commit}" && mkdir -p "$2" \
-        && git -C "$root" archive "$1" | tar --extract --directory "$2"; } \
-        || fail "The released commit $1 could not be unpacked. A shallow checkout needs git fetch --unshallow."
+    local folder=$home/released/$CLUSTER_RELEASED
+    [ -d "$folder/helm" ] || { git -C "$root" cat-file -e "$CLUSTER_RELEASED^{commit}" && mkdir -p "$folder" \
+        && git -C "$root" archive "$CLUSTER_RELEASED" | tar --extract --directory "$folder"; } \
+        || fail "The released commit $CLUSTER_RELEASED could not be unpacked. A shallow checkout needs git fetch --unshallow."
 }
 
 # Runs released programs beside those of this checkout. That needs neither images nor a cluster.
 upgrade_test() {
     test_prepare
-    upgrade_build "$CLUSTER_RELEASED_PLAIN" node-service
-    upgrade_build "$CLUSTER_RELEASED_BEFORE_LAST" node-service
-    upgrade_build "$CLUSTER_RELEASED_LAST" node-service
-    upgrade_build "$CLUSTER_RELEASED_BEFORE_LAST" wallet-service
-    upgrade_build "$CLUSTER_RELEASED_LAST" wallet-service
-    upgrade_build "$CLUSTER_RELEASED_SALES" wallet-service
-    set -- -Dit.tags=cluster "-Dreleased.last.checkout=$home/released/$CLUSTER_RELEASED_LAST" \
-        "-Dreleased.before-last.checkout=$home/released/$CLUSTER_RELEASED_BEFORE_LAST" \
-        "-Dreleased.plain.checkout=$home/released/$CLUSTER_RELEASED_PLAIN" \
-        "-Dreleased.sales.checkout=$home/released/$CLUSTER_RELEASED_SALES" "$@"
+    upgrade_build node-service
+    upgrade_build wallet-service
+    set -- -Dit.tags=cluster "-Dreleased.checkout=$home/released/$CLUSTER_RELEASED" "$@"
     test_named MixedReleasesIT "$@"
     test_named MixedReplicasIT "$@"
-    test_named OlderNodeIT "$@"
     test_named WalletStoryIT "$@"
 }
 
-# Takes a commit and a module, and builds it once.
+# Takes a module of the last release, and builds it once.
 upgrade_build() {
-    local folder=$home/released/$1
-    cluster_unpack "$1" "$folder"
-    [ -f "$(root=$folder build_artifact "$2")" ] \
-        || root=$folder build_maven -Dunchecked -Dmaven.test.skip -pl "$2" -am package \
-        || fail "The release $1 could not be built."
+    local folder=$home/released/$CLUSTER_RELEASED
+    cluster_unpack
+    [ -f "$(root=$folder build_artifact "$1")" ] \
+        || root=$folder build_maven -Dunchecked -Dmaven.test.skip -pl "$1" -am package \
+        || fail "The release $CLUSTER_RELEASED could not be built."
 }
 
-# Takes a commit, a folder and further options. The released version builds its programs and images with its own script, once.
+# The last release builds its programs and images with its own script, once.
 cluster_build_released() {
-    cluster_unpack "$1" "$2"
-    { [ -d "$2/explorer-service/target" ] && "$container_program" image inspect "rensa/explorer:$1" >/dev/null 2>&1; } \
-        || RENSA_HOME=$2/.rensa RENSA_TAG=$1 MAVEN_ARGS="-Dmaven.test.skip -Derrorprone.main=-parameters" \
-            "$2/rensa" images --own-base "${@:3}"
+    local folder=$home/released/$CLUSTER_RELEASED
+    cluster_unpack
+    { [ -d "$folder/explorer-service/target" ] && "$container_program" image inspect "rensa/explorer:$CLUSTER_RELEASED" >/dev/null 2>&1; } \
+        || RENSA_HOME=$folder/.rensa RENSA_TAG=$CLUSTER_RELEASED "$folder/rensa" images --own-base --no-aot
 }
 
 # Adds this machine's PostgreSQL server to the wallet's image, so that no registry is needed.

@@ -179,6 +179,12 @@
                     <artifactId>sqlite-jdbc</artifactId>
                     <scope>test</scope>
                 </dependency>
+                <!-- The library needs it to sign for a joint account with recovery words. -->
+                <dependency>
+                    <groupId>org.bouncycastle</groupId>
+                    <artifactId>bcprov-jdk18on</artifactId>
+                    <scope>test</scope>
+                </dependency>
                 <!-- The data of released versions is packed with tar and xz. -->
                 <dependency>
                     <groupId>org.apache.commons</groupId>

@@ -8,7 +8,5 @@ node:
   extraEnv:
     - {name: RENSA_HISTORY_ALLOW_SHORT_WINDOW, value: "true"}
 wallet:
-  config:
-    rensa.wallet.shared-earnings: true
   backup:
     schedule: "*/2 * * * *"

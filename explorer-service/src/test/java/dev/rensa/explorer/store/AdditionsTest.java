@@ -17,12 +17,7 @@ class AdditionsTest {
 
     @Test
     void shouldHaveNoStatementThatBlocksTheFormerRelease(@TempDir Path folder) throws SQLException {
-        SQLiteDataSource source = new SQLiteDataSource();
-        source.setUrl("jdbc:sqlite:" + folder.resolve("explorer.db"));
-        Flyway additions = ExplorerDatabase.additions(Flyway.configure()
-                .dataSource(source)
-                .placeholders(Map.of("by_key", ""))
-                .load());
+        Flyway additions = additions(folder);
 
         MigrationInfo[] migrations = additions.info().pending();
 
@@ -32,5 +27,22 @@ class AdditionsTest {
                     .as(migration.getScript())
                     .isEmpty();
         }
+    }
+
+    /** An explorer refuses a database that an edited migration has changed, so a change needs another migration. */
+    @Test
+    void shouldNeverChangeAReleasedMigration(@TempDir Path folder) {
+        assertThat(additions(folder).info().pending())
+                .extracting(MigrationInfo::getChecksum)
+                .startsWith(1085349790, -741733084, 553236092);
+    }
+
+    private static Flyway additions(Path folder) {
+        SQLiteDataSource source = new SQLiteDataSource();
+        source.setUrl("jdbc:sqlite:" + folder.resolve("explorer.db"));
+        return ExplorerDatabase.additions(Flyway.configure()
+                .dataSource(source)
+                .placeholders(Map.of("by_key", ""))
+                .load());
     }
 }

@@ -71,12 +71,17 @@ class SchemaTest {
                         Map.entry("V69__expiry.sql", 1018316704),
                         Map.entry("V71__received_request.sql", 509237263),
                         Map.entry("db.migration.V89__compact_payments", 1),
-                        Map.entry("db.migration.V90__payment_indexes", 1));
+                        Map.entry("db.migration.V90__payment_indexes", 1),
+                        Map.entry("db.migration.V91__searches", 1),
+                        Map.entry("V92__unchanging_events.sql", 1669729676),
+                        Map.entry("V93__refund_positions.sql", 1368941176),
+                        Map.entry("V94__who_cancelled_a_sale.sql", -858866902),
+                        Map.entry("V95__erased_wallets.sql", 1742521509));
     }
 
     /** Only migration 89 takes tables away, after it has shut older releases out. */
     @ParameterizedTest
-    @CsvSource({"44, 88", "46, 88", "70, 88", "76, 88", "86, 88", "87, 88", "89, latest", "90, latest"})
+    @CsvSource({"44, 88", "46, 88", "70, 88", "76, 88", "86, 88", "87, 88", "89, latest", "90, latest", "95, latest"})
     void shouldTakeNothingFromTheReleasedVersion(String lastReleasedMigration, String target) throws SQLException {
         flyway().target(lastReleasedMigration).load().migrate();
         TableColumns released = new TableColumns(source());

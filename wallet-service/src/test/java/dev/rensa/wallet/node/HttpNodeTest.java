@@ -60,15 +60,15 @@ class HttpNodeTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"0.1.0-SNAPSHOT", "0.5.0-SNAPSHOT", "0.6.0-SNAPSHOT", "0.6.12"})
+    @ValueSource(strings = {"0.1.0-SNAPSHOT", "0.5.0-SNAPSHOT", "0.7.0-SNAPSHOT", "0.7.12"})
     void shouldRefuseANodeOlderThanThePreviousRelease(String version) {
         assertThatThrownBy(reporting(version)::status)
                 .isInstanceOf(NodeTooOldException.class)
-                .hasMessageEndingWith("upgrade it to release 0.7 or later");
+                .hasMessageEndingWith("upgrade it to release 0.8 or later");
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"0.7.0", "0.7.99-SNAPSHOT", "0.8.0", "0.10.0", "1.0.0", "custom", "99999999999.0"})
+    @ValueSource(strings = {"0.8.0", "0.8.99-SNAPSHOT", "0.9.0", "0.10.0", "1.0.0", "custom", "99999999999.0"})
     void shouldAcceptThePreviousReleaseLaterOnesAndCustomBuilds(String version) {
         assertThat(reporting(version).status().version()).isEqualTo(version);
     }

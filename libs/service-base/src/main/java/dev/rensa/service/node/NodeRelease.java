@@ -10,7 +10,7 @@ final class NodeRelease {
 
     // The previous release. It is not derived from the build's version, which can lag behind the changelog.
     private static final int OLDEST_MAJOR = 0;
-    private static final int OLDEST_MINOR = 7;
+    private static final int OLDEST_MINOR = 8;
 
     static final String OLDEST = OLDEST_MAJOR + "." + OLDEST_MINOR;
 
@@ -19,7 +19,7 @@ final class NodeRelease {
     private NodeRelease() {}
 
     /**
-     * Judges the version in a node's status. A snapshot counts as its release, because releases up to 0.7 report one. A
+     * Judges the version in a node's status. A snapshot counts as its release, because release 0.8 reports one. A
      * version without numbers comes from a custom build, and is accepted.
      */
     static boolean isTooOld(@Nullable String version) {

@@ -1,7 +1,6 @@
 package dev.rensa.network.fault;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rensa.network.cluster.Await;
 import dev.rensa.network.cluster.FundedAccount;
@@ -36,11 +35,9 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Four validators of a release are replaced one by one under load. It needs a build of that release, so only
+ * Four validators of the last release are replaced one by one under load. It needs a build of that release, so only
  * {@code ./rensa test upgrade} runs it.
  */
 @Tag("cluster")
@@ -55,20 +52,13 @@ class MixedReleasesIT {
     private final Set<String> upgraded = new HashSet<>();
     private final Set<String> directionsOfMixedLinks = new HashSet<>();
     private Path released;
-    private boolean releaseEncrypts;
     private Genesis genesis;
     private LocalNetwork network;
     private TransferLoad load;
 
-    @ParameterizedTest
-    @CsvSource({
-        "released.plain.checkout, 2, false",
-        "released.before-last.checkout, 3, true",
-        "released.last.checkout, 3, true"
-    })
-    void shouldFormOneNetworkAtEveryStepOfAnUpgradeAndARollback(
-            String property, int rules, boolean encrypts, @TempDir Path directory) {
-        prepare(property, rules, encrypts, directory);
+    @Test
+    void shouldFormOneNetworkAtEveryStepOfAnUpgradeAndARollback(@TempDir Path directory) {
+        prepare(RulesVersion.JOINT, directory);
         try (var _ = network;
                 var _ = load) {
             List<LocalNode> nodes = network.nodes();
@@ -90,9 +80,9 @@ class MixedReleasesIT {
     }
 
     @Test
-    void shouldMakeAJointPaymentOnceANetworkOf07IsUpgradedAndArmed(@TempDir Path directory)
+    void shouldMakeAJointPaymentOnceAHalfUpgradedNetworkIsArmed(@TempDir Path directory)
             throws InvalidReceiptException {
-        prepare("released.last.checkout", RulesVersion.REFUNDS, true, directory);
+        prepare(RulesVersion.REFUNDS, directory);
         FundedAccount treasury = FundedAccount.joint(0, 2, 3);
         PublicKey payee = new FundedAccount(-2).publicKey();
         BlockHash hash = genesis.networkHash();
@@ -108,8 +98,7 @@ class MixedReleasesIT {
             assertThat(first.submit(List.of(payment)).rejections())
                     .extracting("code")
                     .containsExactly("unknown-version");
-            assertThatThrownBy(() -> first.arm(RulesVersion.JOINT, false)).hasMessageContaining("unsafe-change");
-            nodes.subList(1, VALIDATORS).forEach(node -> replace(node, true));
+            replace(nodes.get(1), true);
             nodes.forEach(node -> node.client().arm(RulesVersion.JOINT, false));
             await(
                     "all have rules 4",
@@ -136,9 +125,8 @@ class MixedReleasesIT {
         }
     }
 
-    private void prepare(String property, int rules, boolean encrypts, Path directory) {
-        released = ReleasedCheckout.namedBy(property, "./rensa test upgrade");
-        releaseEncrypts = encrypts;
+    private void prepare(int rules, Path directory) {
+        released = ReleasedCheckout.folder();
         List<FundedAccount> funded =
                 Stream.concat(accounts.stream(), Stream.of(founder)).toList();
         genesis = TestGenesis.ofValidators("mixed", VALIDATORS, 100, Block.MAX_TRANSACTION_BYTES / 8, funded, rules);
@@ -201,15 +189,11 @@ class MixedReleasesIT {
         List<PeerView> peers = node.client().peers().peers();
         assertThat(peers).hasSize(VALIDATORS - 1);
         for (PeerView peer : peers) {
-            assertThat(peer.encrypted())
-                    .as("%s to %s is encrypted", node.name(), peer.name())
-                    .isEqualTo(releaseEncrypts || upgraded.contains(peer.name()));
             assertThat(peer.score()).isZero();
             if (!upgraded.contains(peer.name())) {
                 directionsOfMixedLinks.add(peer.direction());
             }
         }
-        assertThat(node.metric("rensa_peers_plain")).isEqualTo(releaseEncrypts ? 0 : VALIDATORS - upgraded.size());
     }
 
     private void await(String what, BooleanSupplier condition) {

@@ -2,9 +2,7 @@ package dev.rensa.network.kubernetes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -54,36 +52,6 @@ class ClusterKeysIT {
                                     .status()))
                     .as("the first validator's admin key makes only that validator vote")
                     .containsExactly(200, 403, 403);
-        }
-    }
-
-    @Test
-    void shouldSeparateTheKeysOfAReleasedInstallationByAnUpgrade() throws IOException {
-        try (Namespace namespace = Namespace.create()) {
-            Installation network = new Installation(namespace);
-            GeneratedFiles files = twoValidators(namespace);
-            String secret = files.validatorsSecret();
-            Path releasedValues = Files.writeString(directory.resolve("released.yaml"), """
-                production: true
-                node: {validators: {existingSecret: %s}, admin: {existingSecret: %s}}
-                """.formatted(secret, secret));
-            network.install(
-                    Path.of(System.getProperty("cluster.quorum.chart")),
-                    Namespace.TAG,
-                    "--values=" + releasedValues,
-                    "--set-file=genesis.document=" + files.folder().resolve("genesis.json"),
-                    ONLY_NODES,
-                    WITH_FOLLOWER);
-            awaitNewBlock(network, 3);
-            assertThat(secretsOfPods(namespace, files)).allMatch(names -> names.contains("node-0.key"));
-            List<JsonNode> keys = nodeKeys(network);
-
-            network.install("--reuse-values");
-
-            awaitNewBlock(network, 3);
-            assertThat(secretsOfPods(namespace, files))
-                    .containsExactly(List.of("node-0.key"), List.of("node-1.key"), List.of());
-            assertThat(nodeKeys(network)).isEqualTo(keys);
         }
     }
 
@@ -139,12 +107,6 @@ class ClusterKeysIT {
                 () -> IntStream.range(0, nodes)
                         .allMatch(node ->
                                 network.askNode(node, "/status").path("height").asLong() > height));
-    }
-
-    private static List<JsonNode> nodeKeys(Installation network) {
-        return IntStream.range(0, 3)
-                .mapToObj(node -> network.askNode(node, "/status").required("nodeKey"))
-                .toList();
     }
 
     /** For each pod, the names of the secrets whose values its container can read. */

@@ -127,7 +127,7 @@ class ClusterMembersIT {
                         "rensa.data-dir", data.toString(),
                         "rensa.genesis-file", directory.resolve("genesis.json").toString(),
                         "rensa.members-file", list.toString(),
-                        "rensa.discovery.probe.enabled", "false")));
+                        "rensa.discovery.probe.hosts", "")));
     }
 
     private static String ownAddressTowards(String host) {

@@ -1,7 +1,6 @@
 package dev.rensa.network.kubernetes;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -11,48 +10,26 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * The released chart and images, upgraded to this checkout while a client pays. These upgrades skip
- * releases, so the client repeats its request until the new wallet has an upgraded node.
- */
+/** The chart and the images of the last release, upgraded to this checkout while a client pays. */
 @Tag("cluster")
 class ClusterUpgradeIT {
 
-    private static final String WALLET = "app.kubernetes.io/component=wallet";
+    private static final String RELEASED_CHART = System.getProperty("cluster.released.chart");
+    private static final String RELEASED_TAG = System.getProperty("cluster.released.tag");
 
-    /** The rollback restores no backup, as after {@code --atomic}. The rehearsal has the rollback with a backup. */
+    /** The rehearsal has the rollback. */
     @Test
-    void shouldPayOnceThroughAnUpgradeAndAMistakenRollback() {
+    void shouldPayOnceThroughAnUpgradeOfMiners() {
         try (Namespace namespace = Namespace.create()) {
             Installation network = new Installation(namespace);
-            String released = System.getProperty("cluster.released.tag");
             namespace.createSecret("wallet-admin", "admin-key", Installation.KEY);
-            network.install(Path.of(System.getProperty("cluster.released.chart")), released, ClusterIT.VALUES);
+            network.install(Path.of(RELEASED_CHART), RELEASED_TAG, ClusterIT.VALUES);
             network.awaitAgreement(3);
             Shop shop = new Shop(namespace, network);
 
-            assertThatThrownBy(() -> network.install(ClusterIT.VALUES)).hasMessageContaining("wallet.convertPayments");
-            shop.payDuring(() -> network.install(ClusterIT.VALUES, Installation.CONVERT));
+            shop.payDuring(() -> network.install(ClusterIT.VALUES));
 
             assertThat(images(namespace)).hasSize(5).allMatch(image -> image.endsWith(Namespace.TAG));
-            shop.assertEachPaidOnce(3);
-
-            namespace.helm("rollback", "rensa");
-
-            namespace.kubectl("rollout", "status", "statefulset/rensa-node", "--timeout=6m");
-            network.await(
-                    "all pods run the release",
-                    () -> images(namespace).stream().allMatch(image -> image.endsWith(released)));
-            network.awaitAgreement(3);
-            network.awaitIndex();
-            network.await(
-                    "the released wallet has refused the database",
-                    () -> namespace
-                            .ofPods(WALLET, ".status.containerStatuses[0].lastState.terminated.reason")
-                            .contains("Error"));
-
-            network.install(ClusterIT.VALUES, Installation.CONVERT);
-
             shop.assertEachPaidOnce(3);
             network.awaitIndex();
         }
@@ -66,22 +43,21 @@ class ClusterUpgradeIT {
             files.applySecrets(namespace);
             namespace.createSecret("wallet-admin", "admin-key", Installation.KEY);
             network.install(
-                    Path.of(System.getProperty("cluster.quorum.chart")),
-                    System.getProperty("cluster.quorum.tag"),
+                    Path.of(RELEASED_CHART),
+                    RELEASED_TAG,
                     ClusterIT.VALUES,
                     "--set=node.replicas=4,node.validators.existingSecret=" + files.validatorsSecret(),
                     "--set-file=genesis.document=" + directory.resolve("genesis.json"));
             network.awaitAgreement(4);
             Shop shop = new Shop(namespace, network);
 
-            shop.payDuring(() -> network.install("--reset-then-reuse-values", Installation.CONVERT));
+            shop.payDuring(() -> network.install("--reset-then-reuse-values"));
 
             assertThat(images(namespace)).hasSize(6).allMatch(image -> image.endsWith(Namespace.TAG));
             assertThat(rules(network, 0)).isEqualTo(1);
 
             shop.payDuring(() -> {
-                network.install(
-                        "--reset-then-reuse-values", "--set=node.validators.armRules=2,wallet.convertPayments=false");
+                network.install("--reset-then-reuse-values", "--set=node.validators.armRules=2");
                 network.await(
                         "all nodes have rules 2",
                         () -> IntStream.range(0, 4).allMatch(node -> rules(network, node) == 2));

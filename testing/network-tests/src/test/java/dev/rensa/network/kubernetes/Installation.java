@@ -22,9 +22,6 @@ final class Installation {
     static final String NODES = "app.kubernetes.io/component=node";
     static final String KEY = UUID.randomUUID().toString();
 
-    /** The option of Helm that confirms an upgrade from a release before 0.7. */
-    static final String CONVERT = "--set=wallet.convertPayments=true";
-
     /** The option of Helm for pods that end before the optimising compiler pays off. */
     static final String SHORT_LIVED = Stream.of("node", "wallet", "explorer")
             .map(service -> service + ".jvmOptions=-XX:TieredStopAtLevel=1")

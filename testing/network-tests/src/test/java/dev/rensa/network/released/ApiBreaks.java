@@ -27,21 +27,8 @@ final class ApiBreaks {
     /** A group without a quantifier, and its first alternative. */
     private static final Pattern GROUP_OF_ALTERNATIVES = Pattern.compile("\\(([^|()]+)\\|[^()]+\\)(?![*+?{])");
 
-    /** Where the released documents were wrong, or unusable for generators. The JSON of valid calls is unchanged. */
-    private static final List<String> CORRECTIONS = List.of(
-            // These calls never read a body.
-            "(/sales/.order.|/assets/.asset./recoveries/.recoveryId.) get (application/json|413|415) is gone",
-            // A text that is no id was never the `next` of a page.
-            "(/approvals|/audit|/transfers|/wallets/.id./(transfers|payouts)) get before has another pattern",
-            // A node has always refused an empty parameter.
-            "/validators/resume post situation has a narrower minLength",
-            // A line has always refused these two fields.
-            "NewPayout lines items has another .ref",
-            "NewPayoutLine (account|validUntil) is gone",
-            // TransferOrApproval has the fields of both alternatives.
-            "/wallets/.id./(transfers|operations) post 202 application/json has lost an alternative",
-            // The former name collided with a generated type.
-            "/transactions post application/json has another .ref");
+    /** The breaks that were decided. Each has its step in docs/operate/upgrades.md. */
+    private static final List<String> ANNOUNCED = List.of("/api/address/.address./txs(/chain/.last.)? is gone");
 
     private enum Side {
         REQUEST,
@@ -75,7 +62,7 @@ final class ApiBreaks {
                 present.at(schemes),
                 (scheme, was, is) -> List.of("type", "scheme", "in", "name")
                         .forEach(keyword -> check.same(scheme, keyword, was, is)));
-        check.breaks.removeIf(found -> CORRECTIONS.stream().anyMatch(found::matches));
+        check.breaks.removeIf(found -> ANNOUNCED.stream().anyMatch(found::matches));
         return check.breaks;
     }
 

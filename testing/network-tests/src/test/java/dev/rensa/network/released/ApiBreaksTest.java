@@ -7,21 +7,28 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Changes the released document of the wallet in one place. A place without a leading slash is in its schemas. */
+/**
+ * Compares the documents in {@code docs/openapi} with those of the last release. {@code OpenApiFilesIT} checks that
+ * they are the services' own. The other tests change the released document of the wallet in one place. A place without
+ * a leading slash is in its schemas.
+ */
 class ApiBreaksTest {
 
-    private static final ReleasedData RELEASED = new ReleasedData("0.2");
+    private static final ReleasedData RELEASED = ReleasedData.LAST;
 
     @ParameterizedTest
     @ValueSource(strings = {"node", "wallet", "explorer"})
-    void shouldFindNothingInTheSameDocument(String service) throws IOException {
-        assertThat(ApiBreaks.between(RELEASED.api(service), RELEASED.api(service)))
+    void shouldFindNoBreakInThePresentDocument(String service) throws IOException {
+        Path present = Path.of(System.getProperty("rensa.root"), "docs/openapi", service + ".json");
+
+        assertThat(ApiBreaks.between(RELEASED.api(service), new ObjectMapper().readTree(present.toFile())))
                 .isEmpty();
     }
 

@@ -30,7 +30,7 @@ class ReleasedBackupsIT {
     Path home;
 
     @ParameterizedTest
-    @ValueSource(strings = {"0.5", "0.6", "0.7"})
+    @ValueSource(strings = {"0.5", "0.6", "0.7", "0.8"})
     void shouldRestoreLedgerAndWalletAndGoOn(ReleasedData released) throws IOException {
         released.extract("chain-backup.tar.xz", home);
         String backup = home.resolve("chain-backup").toString();

@@ -4,20 +4,15 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.nio.file.Path;
 
-/** The builds of released versions, which {@code scripts/cluster.sh} makes and names in system properties. */
+/** The build of the last release, which {@code scripts/cluster.sh} makes and names in a system property. */
 public final class ReleasedCheckout {
 
     private ReleasedCheckout() {}
 
-    /**
-     * The folder that a property names. Skips the test without it.
-     *
-     * @param command the command that sets the property
-     */
-    public static Path namedBy(String property, String command) {
-        String folder = System.getProperty(property, "");
-        assumeTrue(
-                !folder.isEmpty(), () -> "The test needs a released build in -D" + property + ". Run " + command + ".");
+    /** Skips the test without that build. */
+    public static Path folder() {
+        String folder = System.getProperty("released.checkout", "");
+        assumeTrue(!folder.isEmpty(), "The test needs a build of the last release. Run ./rensa test upgrade.");
         return Path.of(folder);
     }
 }

@@ -2,16 +2,16 @@ package dev.rensa.network.released;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.rensa.fixture.PostgresServer;
 import dev.rensa.network.cluster.LocalNetwork;
 import dev.rensa.protocol.genesis.Genesis;
 import dev.rensa.protocol.genesis.GenesisDocument;
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
+import java.sql.SQLException;
 import java.util.Map;
 import java.util.Objects;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
@@ -20,6 +20,9 @@ import org.apache.commons.compress.compressors.xz.XZCompressorInputStream;
 
 /** What a released version wrote, from the test resources. */
 record ReleasedData(String version) {
+
+    /** Only this release has a library and OpenAPI documents here, because only its programs must keep working. */
+    static final ReleasedData LAST = new ReleasedData("0.8");
 
     /** Writes the data directories of nodes, wallet and explorer into a folder. */
     void extract(Path home) throws IOException {
@@ -59,6 +62,19 @@ record ReleasedData(String version) {
         return new LocalNetwork(home, count, genesis, settings);
     }
 
+    /** Starts a server with the database that the {@code wallet} or the {@code explorer} had in PostgreSQL. */
+    PostgresServer postgres(String service) throws IOException, SQLException {
+        String dump = unpack("postgresql-" + service + ".sql.xz");
+        PostgresServer server = PostgresServer.durable();
+        try {
+            server.execute(dump);
+        } catch (SQLException e) {
+            server.close();
+            throw e;
+        }
+        return server;
+    }
+
     String text(String file) throws IOException {
         return new String(bytes(file), StandardCharsets.UTF_8);
     }
@@ -70,25 +86,17 @@ record ReleasedData(String version) {
 
     /** The OpenAPI document of {@code node}, {@code wallet} or {@code explorer}. */
     JsonNode api(String service) throws IOException {
-        return unpack("openapi-" + service + ".json.xz");
+        return new ObjectMapper().readTree(unpack("openapi-" + service + ".json.xz"));
     }
 
     /** Calls, each with its {@code service}, its {@code path} and the released {@code answer}. */
     JsonNode answers() throws IOException {
-        return unpack("answers.json.xz");
+        return new ObjectMapper().readTree(unpack("answers.json.xz"));
     }
 
-    /** What the present API of a service breaks of the released one. */
-    List<String> apiBreaks(String service, URI url) throws IOException {
-        try (InputStream document =
-                url.resolve("/q/openapi?format=json").toURL().openStream()) {
-            return ApiBreaks.between(api(service), new ObjectMapper().readTree(document));
-        }
-    }
-
-    private JsonNode unpack(String file) throws IOException {
-        try (InputStream document = new XZCompressorInputStream(open(file))) {
-            return new ObjectMapper().readTree(document);
+    private String unpack(String file) throws IOException {
+        try (InputStream content = new XZCompressorInputStream(open(file))) {
+            return new String(content.readAllBytes(), StandardCharsets.UTF_8);
         }
     }
 

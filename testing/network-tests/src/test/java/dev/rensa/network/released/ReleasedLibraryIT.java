@@ -16,7 +16,6 @@ import dev.rensa.network.cluster.NodeProbe;
 import dev.rensa.network.cluster.RensaScript;
 import dev.rensa.protocol.address.Address;
 import dev.rensa.protocol.api.StatusView;
-import dev.rensa.protocol.block.RulesVersion;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.money.Amount;
 import dev.rensa.protocol.transaction.Transaction;
@@ -36,7 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("long")
 class ReleasedLibraryIT {
 
-    private static final ReleasedData RELEASED = new ReleasedData("0.7");
+    private static final ReleasedData RELEASED = ReleasedData.LAST;
     private static final Path ROOT = Path.of(System.getProperty("rensa.root"));
     private static final Duration BOUND = ReleasedShop.BOUND;
 
@@ -56,7 +55,6 @@ class ReleasedLibraryIT {
                     .containsExactly(
                             "received.final", "proven 200000000", "sent 3", "received 3", "undone true", "points 50");
 
-            switchToProtocolVersion4(network);
             RensaWallet cafe = shop.admin().wallets().get(shop.walletId("cafe"));
             RensaWallet hotel = shop.admin().wallets().create(NewWallet.labelled("hotel"));
             payFromAJointAccount(network, cafe, hotel);
@@ -80,16 +78,6 @@ class ReleasedLibraryIT {
                             "take 2",
                             "coins 300000000");
         }
-    }
-
-    private static void switchToProtocolVersion4(LocalNetwork network) {
-        network.nodes().forEach(node -> node.client().arm(RulesVersion.JOINT, false));
-        Await.until(
-                "all nodes have protocol version 4",
-                BOUND,
-                network::summary,
-                () -> network.nodes().stream()
-                        .allMatch(node -> node.client().status().ledger().rules() == RulesVersion.JOINT));
     }
 
     private static void payFromAJointAccount(LocalNetwork network, RensaWallet sponsor, RensaWallet payee) {

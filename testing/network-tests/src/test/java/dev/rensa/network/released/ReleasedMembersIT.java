@@ -42,7 +42,8 @@ class ReleasedMembersIT {
     @CsvSource({
         "0.5, 8f6a2bf560a1278a6f51db0d4774063565003afb16c36086692f70e40e1497ca",
         "0.6, c5df81a540e7f778875a92e55582d2f360e96780890846a05a4ce835b931cd21",
-        "0.7, 60f4d426d31926ff1a5d3929e5252c9cd5eaa31eb49221919d8b9c50a48ebaee"
+        "0.7, 60f4d426d31926ff1a5d3929e5252c9cd5eaa31eb49221919d8b9c50a48ebaee",
+        "0.8, 8e988698ec180bcad7ee3387bb81943f1b96fcc34f7e9a0cbbfc63916ad0f15a"
     })
     void shouldReadTheFoundersFilesAndAgreeOnABlock(ReleasedData released, String networkHash) throws IOException {
         released.extract("members.tar.xz", home);
@@ -82,7 +83,7 @@ class ReleasedMembersIT {
 
         node.set("rensa.key-file", key.toString());
         node.set("rensa.members-file", list.toString());
-        node.set("rensa.discovery.static-enabled", "false");
+        node.set("rensa.discovery.static", "");
     }
 
     /** The command reads all files before it asks for the founder's consent. Nobody answers, so it starts nothing. */

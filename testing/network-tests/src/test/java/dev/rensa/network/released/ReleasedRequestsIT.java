@@ -29,7 +29,8 @@ class ReleasedRequestsIT {
     @CsvSource({
         "0.5, 82e8251b-2d17-41dd-892d-218667d45161, 8",
         "0.6, b2e5b218-d6ff-4d18-8cb3-64a472e87622, 7",
-        "0.7, e336a3b2-faa2-483b-bd5e-a4aa6c8c46e5, 8"
+        "0.7, e336a3b2-faa2-483b-bd5e-a4aa6c8c46e5, 8",
+        "0.8, 37aa4455-c569-4ef1-8419-5f098f21c3ef, 7"
     })
     void shouldPayNoRequestOfTheReleaseAgain(
             ReleasedData released, String depositKey, long depositHeight, @TempDir Path home)

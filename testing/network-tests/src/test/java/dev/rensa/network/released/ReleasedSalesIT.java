@@ -33,13 +33,13 @@ class ReleasedSalesIT {
 
             shop.assertSalesRepeat();
             new ReleasedAnswers(RELEASED, network, wallet, explorer).assertKept();
-            shop.assertSalesAreUndoneOnce(shop);
+            shop.assertSalesAreUndoneOnce();
         }
     }
 
-    /** Releases 0.5 to 0.7 wrote the same shop again. */
+    /** Later releases wrote the same shop again. */
     @ParameterizedTest
-    @ValueSource(strings = {"0.4", "0.5", "0.6", "0.7"})
+    @ValueSource(strings = {"0.4", "0.5", "0.6", "0.7", "0.8"})
     void shouldVerifyItsReceipts(ReleasedData released) throws IOException {
         ReceiptVerifier verifier = ReceiptVerifier.of(released.text("genesis.json"));
 

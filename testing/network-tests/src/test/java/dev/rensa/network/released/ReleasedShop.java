@@ -6,9 +6,12 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.rensa.client.Rensa;
 import dev.rensa.client.TillDesk;
 import dev.rensa.client.amount.Quantity;
+import dev.rensa.fixture.PostgresServer;
 import dev.rensa.network.cluster.LocalWallet;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -32,11 +35,20 @@ final class ReleasedShop implements AutoCloseable {
         this(DATA, wallet);
     }
 
-    /** The data of releases 0.5 to 0.7 begins with the same sales. */
+    /** The data of later releases begins with the same sales. */
     ReleasedShop(ReleasedData data, LocalWallet wallet) throws IOException {
         expected = data.expected();
         admin = client(wallet, "adminKey");
         till = client(wallet, "tillKey");
+    }
+
+    /** The settings of a wallet that has its database in PostgreSQL, and its master secret in the extracted data. */
+    static Map<String, String> walletOn(PostgresServer postgres, Path home) {
+        Map<String, String> settings = new HashMap<>(postgres.settings("wallet"));
+        settings.put(
+                "rensa.wallet.master-secret-file",
+                home.resolve("wallet/master.secret").toString());
+        return settings;
     }
 
     private Rensa client(LocalWallet wallet, String key) {
@@ -73,16 +85,14 @@ final class ReleasedShop implements AutoCloseable {
         assertThat(balance("hanako", "POINT")).isEqualTo(before);
     }
 
-    /** Undoes each sale here, and then again at another replica or the same one. */
-    void assertSalesAreUndoneOnce(ReleasedShop other) {
+    /** Asks twice to undo each sale. */
+    void assertSalesAreUndoneOnce() {
         long yen = balance("太郎", "YEN");
 
         for (String order : List.of("1", "2", "3", "4", "5")) {
             till().refund(order).sendAndWait(BOUND);
-            other.till().refund(order).sendAndWait(BOUND);
-            assertThat(other.till().find(order).orElseThrow().isUndone())
-                    .as(order)
-                    .isTrue();
+            till().refund(order).sendAndWait(BOUND);
+            assertThat(till().find(order).orElseThrow().isUndone()).as(order).isTrue();
         }
 
         assertThat(balance("太郎", "YEN")).isEqualTo(yen + 700 - 7 + 50);

@@ -60,7 +60,7 @@ final class UpgradeStory implements AutoCloseable {
     }
 
     /** Waits until a payment that is accepted from now on is final. */
-    void awaitProgress() {
+    private void awaitProgress() {
         int before = payments.size();
         await("a new payment is final", () -> {
             if (paying.isDone()) {

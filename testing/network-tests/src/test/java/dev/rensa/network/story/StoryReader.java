@@ -3,7 +3,6 @@ package dev.rensa.network.story;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.net.URLDecoder;
@@ -15,7 +14,6 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Records the wallet's lists, searches, histories and statements, with all their pages. */
@@ -27,8 +25,6 @@ final class StoryReader {
 
     /** No list of the story has as many pages, unless its cursor is broken. */
     private static final int MAX_PAGES = 100;
-
-    private static final Pattern LAST_TWO_CELLS = Pattern.compile("(?:,(?:(?:\"[^\"]*\")+|[^,\"]*)){2}$");
 
     private final StoryRun run;
     private final StoryWallet wallet;
@@ -55,17 +51,6 @@ final class StoryReader {
         JsonNode answer = wallet.http().get(path);
         run.transcript().add(path, answer);
         return answer;
-    }
-
-    /** Leaves out the columns that the last release lacks. */
-    private void recordTable(String path) {
-        List<String> lines =
-                wallet.http().get(path).valueStream().map(JsonNode::asText).toList();
-        boolean hasLabels = lines.getFirst().contains("shown_as");
-        ArrayNode released = JsonNodeFactory.instance.arrayNode();
-        lines.forEach(
-                line -> released.add(hasLabels ? LAST_TWO_CELLS.matcher(line).replaceFirst("") : line));
-        run.transcript().add(path, released);
     }
 
     void recordLists() {
@@ -110,7 +95,7 @@ final class StoryReader {
         List<List<String>> filters = new ArrayList<>(List.of(
                 states.stream().map(state -> "state=" + state).toList(),
                 searches("counterparty", payments, "sender", "recipient", "holder"),
-                withoutMarks(searches("memo", payments, "memo")),
+                searches("memo", payments, "memo"),
                 periods));
         if (list.equals("transfers")) {
             filters.add(searches("idempotencyKey", payments, "idempotencyKey"));
@@ -140,15 +125,6 @@ final class StoryReader {
         }
     }
 
-    /** The last release finds no refund by its order number, and no earning by the memo with its shop. */
-    private static List<String> withoutMarks(List<String> memos) {
-        String space = encoded(" ");
-        return memos.stream()
-                .filter(memo -> !memo.contains(encoded(" shop:"))
-                        && memos.stream().noneMatch(other -> other.startsWith(memo + space)))
-                .toList();
-    }
-
     /** One search for each value that the payments have in these fields. */
     private static List<String> searches(String parameter, List<JsonNode> payments, String... fields) {
         return Stream.of(fields)
@@ -173,7 +149,7 @@ final class StoryReader {
         for (String period : periods) {
             pages(path + "/statement?" + funds + period + "&", "after", "rows");
         }
-        recordTable(path + "/statement.csv?" + funds + periods.getFirst());
+        record(path + "/statement.csv?" + funds + periods.getFirst());
     }
 
     private void recordAsset(String asset) {

@@ -22,9 +22,6 @@ import java.util.stream.Stream;
 /** All that a client has seen in one run, without the values that differ between two runs. */
 final class Transcript {
 
-    /** The fields that the last release lacks, and one in which its statements call an earning an issue. */
-    private static final Set<String> ADDED_FIELDS = Set.of("shownAs", "requests", "mayBePaid", "held", "heldQuantity");
-
     /** Times, deadlines, cursors and the numbers of events. Only their presence is compared. */
     private static final Pattern VARYING_FIELD = Pattern.compile(".*Millis|validUntil|next|sequence");
 
@@ -84,11 +81,6 @@ final class Transcript {
     private static Set<String> fieldsOf(JsonNode... objects) {
         Set<String> names = new TreeSet<>();
         Stream.of(objects).forEach(object -> object.fieldNames().forEachRemaining(names::add));
-        names.removeAll(ADDED_FIELDS);
-        // The last release shows the key of a transfer, but not that of an approval.
-        if (names.contains("requestedBy")) {
-            names.remove("idempotencyKey");
-        }
         return names;
     }
 

@@ -63,7 +63,7 @@ class WalletStoryIT {
     }
 
     private void compare(String title, Part part, StoryRun.Database database) throws Exception {
-        Path checkout = ReleasedCheckout.namedBy("released.last.checkout", "./rensa test upgrade");
+        Path checkout = ReleasedCheckout.folder();
         String name = title + "-" + database.name().toLowerCase(Locale.ROOT);
         System.out.println("The story " + name + " has the seed " + SEED + ". Its logs are in " + home);
 
