@@ -55,7 +55,6 @@
         <archunit.version>1.5.0</archunit.version>
         <assertj.version>3.27.7</assertj.version>
         <axe-core.version>4.11.0</axe-core.version>
-        <bitcoinj.version>0.17.1</bitcoinj.version>
         <bouncycastle.version>1.86</bouncycastle.version>
         <d3.version>7.9.0</d3.version>
         <echarts.version>6.0.0</echarts.version>
@@ -68,7 +67,6 @@
         <embedded-postgres-binaries.version>18.6.0</embedded-postgres-binaries.version>
         <error-prone.version>2.50.0</error-prone.version>
         <hppc.version>0.10.0</hppc.version>
-        <jmh.version>1.37</jmh.version>
         <nullaway.version>0.14.3</nullaway.version>
         <palantir-java-format.version>2.103.0</palantir-java-format.version>
         <picocss.version>2.1.1</picocss.version>
@@ -76,7 +74,6 @@
         <rocksdb.version>11.8.1</rocksdb.version>
         <secp256k1.version>0.23.0</secp256k1.version>
         <sqlite-jdbc.version>3.54.1.0</sqlite-jdbc.version>
-        <web3j.version>4.13.0</web3j.version>
         <zxing.version>3.5.4</zxing.version>
 
         <clean-plugin.version>3.5.0</clean-plugin.version>
@@ -284,11 +281,6 @@
                 <groupId>com.google.errorprone</groupId>
                 <artifactId>error_prone_annotations</artifactId>
                 <version>${error-prone.version}</version>
-            </dependency>
-            <dependency>
-                <groupId>org.openjdk.jmh</groupId>
-                <artifactId>jmh-core</artifactId>
-                <version>${jmh.version}</version>
             </dependency>
             <dependency>
                 <groupId>org.assertj</groupId>

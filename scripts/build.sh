@@ -9,7 +9,7 @@ build_artifact() {
     case $1 in
         cli) printf '%s' "$root/cli/target/rensa-cli/lib/rensa-cli.jar" ;;
         testing/network-tests) printf '%s' "$root/testing/network-tests/target/classes" ;;
-        testing/benchmarks) printf '%s' "$root/testing/benchmarks/target/lib/jmh-core.jar" ;;
+        testing/benchmarks) printf '%s' "$root/testing/benchmarks/target/lib/embedded-postgres.jar" ;;
         *) printf '%s' "$root/$1/target/quarkus-app/quarkus-run.jar" ;;
     esac
 }

@@ -96,7 +96,7 @@ test_has_no_tag() {
 # options change, so classes of an unchecked build would pass unseen.
 test_checked() {
     if command -v shellcheck >/dev/null; then
-        (cd "$root" && shellcheck rensa cli/src/main/bin/rensa site/build testing/benchmarks/kubernetes-start \
+        (cd "$root" && shellcheck rensa cli/src/main/bin/rensa site/build \
             scripts/*.sh .ci/*.sh .ci/{run,lint,release,cluster,kind,quick-start,native,rehearsal,arm,sign-in}) \
             || fail "The scripts have the faults above."
     else

@@ -1,4 +1,5 @@
-// cometbft-coins is CometBFT with a minimal coin application in the same process. "./rensa bench f --peers" runs it.
+// cometbft-coins is CometBFT with a minimal coin application in the same process.
+// "./rensa bench submission --peers" runs it.
 package main
 
 import (

@@ -1,4 +1,4 @@
-/** {@code ./rensa bench}: what the network can do, each figure beside the ceiling of the machine it was measured on. */
+/** {@code ./rensa bench}: the figures of the manual, and the comparison with CometBFT. */
 @NullMarked
 package dev.rensa.bench;
 

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The main parts of the benchmark as a person calls them, in small sizes. No test judges a speed. */
+/** The parts of the benchmark as a person calls them, in small sizes. No test judges a speed. */
 @Tag("long")
 class BenchIT {
 
@@ -27,51 +27,30 @@ class BenchIT {
     Path home;
 
     @Test
-    void shouldMeasureThroughputCatchingUpPropagationAndAssets() throws IOException {
-        assertThat(bench("abcj --networks 1,4q --transfers 10000 --accounts 1000 --peers 1 --nodes 3 --holders 50"))
-                .contains(
-                        "| a | confirmed, one node |",
-                        "| q | payments of 2 of 3 ÷ ordinary ones |",
-                        "| q | final asset operations, 4 validators |",
-                        "| q | time to finality, Rensa with one validator down, p50 |",
-                        "| b | full sync from 1 peer |",
-                        "| b | snapshot join from 1 peer, 10,000 transfers |",
-                        "| c | rebuilt without asking, 3 nodes |",
-                        "| j | block with expiry against one without |");
+    void shouldMeasureValidatorsNearAndFar() throws IOException {
+        assertThat(bench("finality links"))
+                .containsPattern(withRange("final transfers, Rensa"))
+                .containsPattern(withRange("final asset operations, Rensa"))
+                .containsPattern(withRange("time to finality, Rensa with one validator down, p50"))
+                .containsPattern(withRange("10 payments per second at 2 Mbit/s, Rensa"));
     }
 
     @Test
-    void shouldMeasureRequestsToNodeAndWallet() throws IOException {
-        String table = bench("submission wallet");
-
-        assertThat(table).contains("| f | submission by packed binary |");
+    void shouldMeasureSingleRequests() throws IOException {
         assumeTrue(Wrk.isInstalled(), Wrk.MISSING);
-        assertThat(table)
-                .contains("| f | single requests, node, warm |", "| i | wallet accepts, one account, SQLite |");
+
+        assertThat(bench("submission")).containsPattern(withRange("single requests, Rensa, warm"));
     }
 
     @Test
-    void shouldMeasureExchangesAndOpenHolds() throws IOException {
-        assertThat(bench("exchange holds"))
-                .contains("| w | exchanges against payments |", "| x | a block with 10,000 open holds against 1,000 |");
-    }
-
-    @Test
-    void shouldMeasureSales() throws IOException {
+    void shouldMeasureSalesAndPayments() throws IOException {
         // This checkout stands in for the release.
-        assertThat(bench("sales --databases sqlite --rows main,blocks --against ."))
-                .contains(
-                        "| spend and earn, 256 tills, SQLite |",
-                        "per block of one sale, SQLite |",
-                        " of the baseline |");
-        assertThat(bench("sales --databases postgresql --rows main,redemption,replicas,distance,transfers"))
-                .contains(
-                        "| spend and earn, 256 tills, PostgreSQL |",
-                        "two replicas against one |",
-                        "| coin transfer, 256 tills, PostgreSQL |",
-                        "| coin transfer, kept per transfer, PostgreSQL |",
-                        "| time to final at 50 transfers/s, p99, PostgreSQL |",
-                        "with a synchronous standby |");
+        assertThat(bench("sales --databases sqlite --rows main --against ."))
+                .containsPattern(withRange("sales, 256 clients, SQLite") + ".* of the baseline");
+        assertThat(bench("sales --databases postgresql --rows transfers"))
+                .containsPattern(withRange("payments, 256 clients, PostgreSQL"))
+                .containsPattern(withRange("payments, 1 client, PostgreSQL"))
+                .containsPattern(withRange("time to final at 50 payments/s, p99, PostgreSQL"));
     }
 
     /** The manual's recommended volumes have a reserve of a quarter. */
@@ -80,12 +59,17 @@ class BenchIT {
         String manual = Files.readString(ROOT.resolve("docs/operate/sizing.md"));
         String promised = manual.substring(manual.indexOf("## Other rates"));
 
-        String measured = bench("disk --round 8000");
+        String measured = bench("disk --round 2000");
 
         Map.of("node", "node", "wallet", "wallet, SQLite", "explorer", "explorer, SQLite")
                 .forEach((volume, store) -> assertThat(numberAfter(store + ": asset payment", measured))
                         .as(store)
                         .isBetween(1, numberAfter(volume, promised) * 5 / 4));
+    }
+
+    /** The beginning of a table's row that has a median and a range. */
+    private static String withRange(String what) {
+        return Pattern.quote("| " + what + " | ") + "[0-9][^|]* \\| [0-9,.]+ to [0-9,.]+ \\|";
     }
 
     private static int numberAfter(String cell, String table) {

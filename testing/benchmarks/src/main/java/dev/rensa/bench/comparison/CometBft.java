@@ -98,7 +98,7 @@ final class CometBft implements FinalChain {
                 "--home=" + home,
                 "--p2p.laddr=tcp://127.0.0.1:" + ports.get(number),
                 "--p2p.persistent_peers=" + peers));
-        return new RpcProcess(home, Map.of(), port -> {
+        return new RpcProcess(home, port -> {
             command.add("--rpc.laddr=tcp://127.0.0.1:" + port);
             return command;
         });

@@ -34,12 +34,7 @@ final class CometCoins implements MeasuredProgram {
 
     @Override
     public String name() {
-        return "4 of CometBFT";
-    }
-
-    @Override
-    public String version() {
-        return CometBft.version(COMMAND);
+        return "CometBFT";
     }
 
     @Override

@@ -1,56 +1,67 @@
 package dev.rensa.bench.comparison;
 
+import dev.rensa.bench.finality.FinalChain;
+import dev.rensa.bench.finality.FinalityBench;
+import dev.rensa.bench.finality.LinksBench;
 import dev.rensa.bench.load.Programs;
 import dev.rensa.bench.report.Figure;
 import dev.rensa.bench.report.Report;
 import dev.rensa.bench.submission.MeasuredProgram;
-import dev.rensa.bench.submission.SingleRequestBench;
+import dev.rensa.bench.submission.SubmissionBench;
+import dev.rensa.network.line.Lines;
 import java.nio.file.Path;
 
-/** Measures Anvil, bitcoind and CometBFT where they are installed, and compares Rensa with them. */
-public final class Comparison {
+/** Gives CometBFT the load that Rensa's validators have had in the same run, if it is installed. */
+public record Comparison(Report report, Path directory) {
 
-    private final Report report;
-    private final Path directory;
-    private final SingleRequestBench bench;
-
-    public Comparison(Report report, Path directory, SingleRequestBench bench) {
-        this.report = report;
-        this.directory = directory;
-        this.bench = bench;
+    public void finality(FinalityBench bench, FinalityBench.Result rensa) {
+        if (!isInstalled(CometBft.COMMAND)) {
+            return;
+        }
+        FinalityBench.Result other;
+        try (FinalChain chain = CometBft.start(CometBft.COMMAND, directory, bench.spacingMillis())) {
+            other = bench.measure("CometBFT", chain);
+        }
+        String note =
+                "CometBFT " + CometBft.version(CometBft.COMMAND) + " checks no signature and keeps no balances here";
+        addRatio("final transfers", rensa.perSecond() / other.perSecond(), note);
+        addRatio(
+                "time to finality, p50",
+                rensa.latency().p50Millis() / other.latency().p50Millis(),
+                "");
+        addRatio(
+                "time to finality, p99",
+                rensa.latency().p99Millis() / other.latency().p99Millis(),
+                "");
     }
 
-    /** Takes the warm rate of the node in the same run. */
-    public void run(double nodePerSecond) {
-        if (isInstalled(Anvil.COMMAND, report)) {
-            compare("node", 1, nodePerSecond, new Anvil(directory.resolve(Anvil.COMMAND)));
-        }
-        if (isInstalled(Bitcoind.COMMAND, report)) {
-            compare("node", 1, nodePerSecond, new Bitcoind(directory.resolve(Bitcoind.COMMAND)));
-        }
-        if (isInstalled(CometCoins.COMMAND, report)) {
-            SingleRequestBench.Validators rensa = bench.measureValidators();
-            compare(
-                    "4 validators",
-                    SingleRequestBench.VALIDATORS,
-                    rensa.perSecond(),
-                    new CometCoins(directory.resolve(CometCoins.COMMAND), rensa.spacingMillis()));
+    public void submission(SubmissionBench bench, SubmissionBench.Result rensa) {
+        if (isInstalled(CometCoins.COMMAND)) {
+            try (MeasuredProgram other = new CometCoins(directory, rensa.spacingMillis())) {
+                String note = "CometBFT " + CometBft.version(CometCoins.COMMAND) + " checks signatures here";
+                addRatio("single requests, warm", rensa.perSecond() / bench.measure(other), note);
+            }
         }
     }
 
-    static boolean isInstalled(String command, Report report) {
+    public void links(LinksBench bench) {
+        if (isInstalled(CometBft.COMMAND)) {
+            try (Lines lines = new Lines();
+                    FinalChain chain = CometBft.start(CometBft.COMMAND, directory, bench.spacingMillis(), lines)) {
+                bench.measure("CometBFT", chain, lines);
+            }
+        }
+    }
+
+    private void addRatio(String what, double ratio, String note) {
+        report.add(Figure.of(what + ", Rensa ÷ CometBFT", ratio, "×").withNote(note));
+    }
+
+    private boolean isInstalled(String command) {
         boolean installed = Programs.isInstalled(command);
         if (!installed) {
             report.progress(command + " is skipped: it is not on the PATH; see testing/benchmarks/README.md");
         }
         return installed;
-    }
-
-    private void compare(String rensa, int nodes, double rensaPerSecond, MeasuredProgram other) {
-        try (other) {
-            double ratio = rensaPerSecond / bench.measure(other, nodes);
-            String what = "single requests, " + rensa + " ÷ " + other.name();
-            report.add(Figure.of("f", what, ratio, "×", "both warm; " + other.version()));
-        }
     }
 }

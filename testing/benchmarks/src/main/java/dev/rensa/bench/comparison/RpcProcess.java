@@ -16,7 +16,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
@@ -27,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 /** A process that answers JSON-RPC 2.0 on a free port of loopback. */
 final class RpcProcess implements AutoCloseable {
 
-    /** For the start and for a call. Mining a whole round is the slowest call. */
+    /** For the start and for a call. */
     private static final Duration BOUND = Duration.ofMinutes(2);
 
     private static final int OK = 200;
@@ -35,20 +34,17 @@ final class RpcProcess implements AutoCloseable {
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private final URI url;
-    private final Map<String, String> headers;
     private final Path log;
     private final Process process;
 
     /**
      * Starts the process without waiting for it.
      *
-     * @param headers of every request
      * @param command the command line for a port
      */
-    RpcProcess(Path directory, Map<String, String> headers, IntFunction<List<String>> command) {
+    RpcProcess(Path directory, IntFunction<List<String>> command) {
         int port = LocalPorts.free(1).getFirst();
         this.url = URI.create("http://127.0.0.1:" + port + "/");
-        this.headers = headers;
         this.log = directory.resolve("output.log");
         try {
             Files.createDirectories(directory);
@@ -131,14 +127,13 @@ final class RpcProcess implements AutoCloseable {
     }
 
     private String post(String method, String body) {
-        HttpRequest.Builder request = HttpRequest.newBuilder(url)
+        HttpRequest request = HttpRequest.newBuilder(url)
                 .timeout(BOUND)
                 .header("Content-Type", "application/json")
-                .POST(HttpRequest.BodyPublishers.ofString(body));
-        headers.forEach(request::header);
+                .POST(HttpRequest.BodyPublishers.ofString(body))
+                .build();
         try {
-            HttpResponse<String> response =
-                    SharedHttp.CLIENT.send(request.build(), HttpResponse.BodyHandlers.ofString());
+            HttpResponse<String> response = SharedHttp.CLIENT.send(request, HttpResponse.BodyHandlers.ofString());
             if (response.statusCode() != OK) {
                 throw new IllegalStateException(method + " failed: " + response.statusCode() + " " + response.body());
             }
@@ -159,15 +154,10 @@ final class RpcProcess implements AutoCloseable {
         }
     }
 
-    /** One call for each transaction. Its result must be a string, the transaction's id. */
-    PostRequests submissions(String method, List<String> transactions) {
-        return submissions(method, transactions, "\"result\":\"");
-    }
-
     /** One call for each transaction. Its answer must contain the text. */
     PostRequests submissions(String method, List<String> transactions, String accepted) {
-        List<PostRequests.Post> posts = transactions.stream()
-                .map(transaction -> new PostRequests.Post(headers, json(method, List.of(transaction))))
+        List<String> posts = transactions.stream()
+                .map(transaction -> json(method, List.of(transaction)))
                 .toList();
         return new PostRequests(url, posts, OK, accepted);
     }

@@ -1,8 +1,4 @@
-/**
- * (f, with {@code --peers}) Other programs under the same single requests as the node. Each runs alone, on loopback.
- *
- * <p>Their libraries only encode and hash. libsecp256k1 signs, because signing in Java would take longer than the run.
- */
+/** {@code --peers}: CometBFT under the same loads as Rensa. It runs after Rensa, on loopback. */
 @NullMarked
 package dev.rensa.bench.comparison;
 

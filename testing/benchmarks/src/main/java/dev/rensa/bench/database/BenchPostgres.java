@@ -5,7 +5,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -15,21 +14,15 @@ public final class BenchPostgres implements AutoCloseable {
 
     private static final String PID_FILE = "postmaster.pid";
 
-    private final Path data;
     private final EmbeddedPostgres server;
     private final ProcessHandle postmaster;
 
     /** Starts one whose data lie below a folder. */
     public BenchPostgres(Path directory) {
-        this(directory.resolve("postgresql"), true);
-    }
-
-    private BenchPostgres(Path data, boolean isNew) {
-        this.data = data;
+        Path data = directory.resolve("postgresql");
         try {
             server = EmbeddedPostgres.builder()
                     .setDataDirectory(data)
-                    .setCleanDataDirectory(isNew)
                     .setServerConfig("shared_buffers", "512MB")
                     .setServerConfig("max_wal_size", "4GB")
                     // The library switches both off.
@@ -43,40 +36,12 @@ public final class BenchPostgres implements AutoCloseable {
         }
     }
 
-    /**
-     * Starts a standby that streams from a port. The embedded programs lack pg_basebackup, so it copies the files of
-     * this server, which must be idle.
-     */
-    BenchPostgres startStandby(Path copy, int primaryPort) {
-        tables().execute("CHECKPOINT");
-        try (Stream<Path> files = Files.walk(data)) {
-            for (Path file : files.filter(each -> !each.endsWith(PID_FILE)).toList()) {
-                Files.copy(file, copy.resolve(data.relativize(file)), StandardCopyOption.COPY_ATTRIBUTES);
-            }
-            Files.createFile(copy.resolve("standby.signal"));
-            Files.writeString(
-                    copy.resolve("postgresql.auto.conf"),
-                    "primary_conninfo = 'host=127.0.0.1 port=" + primaryPort + " user=postgres'\n");
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-        return new BenchPostgres(copy, false);
-    }
-
-    int port() {
-        return server.getPort();
-    }
-
     /** What a service, {@code explorer} or {@code wallet}, must be told to use it. */
     public Map<String, String> settings(String service) {
-        return settings(service, port());
-    }
-
-    static Map<String, String> settings(String service, int port) {
         String prefix = "rensa." + service + ".postgresql.";
         return Map.of(
                 prefix + "enabled", "true",
-                prefix + "url", "jdbc:postgresql://127.0.0.1:" + port + "/postgres",
+                prefix + "url", "jdbc:postgresql://127.0.0.1:" + server.getPort() + "/postgres",
                 prefix + "username", "postgres");
     }
 

@@ -72,7 +72,7 @@ public record ServiceTables(String url) {
         return url.startsWith("jdbc:sqlite");
     }
 
-    public <T> T with(Database.Call<T> call) {
+    private <T> T with(Database.Call<T> call) {
         try (Connection connection = DriverManager.getConnection(url)) {
             return call.with(new Sql(connection));
         } catch (SQLException e) {

@@ -29,7 +29,7 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /**
- * Benchmark part p: measures the disk usage of node, wallet and explorer per payment and per block. Wallet and explorer
+ * Measures the disk usage of node, wallet and explorer per payment and per block. Wallet and explorer
  * each run twice on one network, with SQLite and with PostgreSQL. A quiet block holds a single payment.
  */
 public final class DiskBench {
@@ -84,14 +84,14 @@ public final class DiskBench {
         this.payments = payments;
     }
 
-    /** Runs the benchmark. {@code round} is the option {@code --round}, a number of transfers. */
-    public static void run(Report report, Path directory, int round) {
-        new DiskBench(report, Math.max(QUIET_BLOCK_DIVISOR, round / 4)).run(directory);
+    /** Runs the benchmark. Each wallet makes {@code payments} in a step. */
+    public static void run(Report report, Path directory, int payments) {
+        new DiskBench(report, Math.max(QUIET_BLOCK_DIVISOR, payments)).run(directory);
     }
 
     private void run(Path directory) {
         try (BenchPostgres postgres = new BenchPostgres(directory);
-                DefaultNetwork validators = new DefaultNetwork(directory, VALIDATORS, List.of(payer), Map.of())) {
+                DefaultNetwork validators = new DefaultNetwork(directory, VALIDATORS, List.of(payer))) {
             try {
                 validators.start();
                 startServices(validators.network(), postgres);
@@ -177,7 +177,7 @@ public final class DiskBench {
                 .filter(table -> table.getValue() / count >= LISTED_BYTES)
                 .map(table -> String.format(Locale.ROOT, "%s %,d", table.getKey(), table.getValue() / count))
                 .collect(Collectors.joining(", "));
-        report.add(Figure.of("p", what, bytes, "bytes", growth.blocks() + " blocks; " + shares));
+        report.add(Figure.of(what, bytes, "bytes").withNote(growth.blocks() + " blocks; " + shares));
     }
 
     private Growth step(LocalNetwork network, Sizes before, Consumer<MeasuredShop> work) {

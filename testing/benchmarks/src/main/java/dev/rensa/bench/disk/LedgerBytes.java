@@ -1,6 +1,6 @@
 package dev.rensa.bench.disk;
 
-import dev.rensa.bench.store.ChainFiles;
+import dev.rensa.node.store.Folders;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -21,12 +21,12 @@ import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 
 /** Measures a node's ledger as it will be after RocksDB has flushed and compacted it. */
-public final class LedgerBytes {
+final class LedgerBytes {
 
     private LedgerBytes() {}
 
     /** The bytes of each table, from a compacted copy. The node must be idle. */
-    public static Map<String, Long> of(Path nodeDirectory) {
+    static Map<String, Long> of(Path nodeDirectory) {
         Path copy = nodeDirectory.resolveSibling("ledger-copy");
         try (Stream<Path> folders = Files.list(nodeDirectory.resolve("chain"))) {
             Path ledger = folders.filter(folder -> Files.exists(folder.resolve("CURRENT")))
@@ -38,13 +38,13 @@ public final class LedgerBytes {
                     Files.copy(file, copy.resolve(file.getFileName()));
                 }
             }
-            return compacted(copy.toString());
+            Map<String, Long> bytes = compacted(copy.toString());
+            Folders.delete(copy);
+            return bytes;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         } catch (RocksDBException e) {
             throw new IllegalStateException("could not compact a copy of the ledger", e);
-        } finally {
-            ChainFiles.delete(copy);
         }
     }
 

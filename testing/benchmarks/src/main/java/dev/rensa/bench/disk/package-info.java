@@ -1,4 +1,4 @@
-/// (p) Bytes on the disk for each payment and each block.
+/** {@code disk}: bytes on the disk for each payment and each block. */
 @NullMarked
 package dev.rensa.bench.disk;
 

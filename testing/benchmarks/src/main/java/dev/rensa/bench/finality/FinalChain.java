@@ -6,7 +6,7 @@ import java.util.List;
 /** Running validators whose blocks are final at once. They are numbered from 0. Closing stops them. */
 public interface FinalChain extends AutoCloseable {
 
-    /** The usual size of a network, and the only one at which programs are compared. */
+    /** The size of every measured network. */
     int VALIDATORS = 4;
 
     /** Takes the blocks of one validator, in their order. */

@@ -47,14 +47,7 @@ final class RoundSigner {
         return IntStream.range(0, SENDERS).mapToObj(FundedAccount::new).toList();
     }
 
-    /** As many joint accounts of 2 of 3 keys. */
-    static List<FundedAccount> newJointSenders() {
-        return IntStream.range(0, SENDERS)
-                .mapToObj(number -> FundedAccount.joint(number, 2, 3))
-                .toList();
-    }
-
-    /** Coin transfers. Each sender pays the next one, as in part a. */
+    /** Coin transfers. Each sender pays the next one. */
     List<List<byte[]>> transfers(int count, int perRequest) {
         return sign(
                 count,

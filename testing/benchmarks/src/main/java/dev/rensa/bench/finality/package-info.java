@@ -1,5 +1,5 @@
 /**
- * (q) Validators under a load whose transactions are followed until they are final.
+ * {@code finality} and {@code links}: validators under a load whose transactions are followed until they are final.
  *
  * <p>One driver feeds every {@code FinalChain}, so two programs get the same bytes in the same batches. It learns of
  * blocks from events, because polling would add its period to each time and take CPU time from the validators.

@@ -66,8 +66,8 @@ public final class Wrk {
         try (InputStream source = Objects.requireNonNull(Wrk.class.getResourceAsStream(SCRIPT));
                 OutputStream out = new BufferedOutputStream(Files.newOutputStream(file))) {
             Files.write(script, source.readAllBytes());
-            for (PostRequests.Post post : requests.posts()) {
-                byte[] bytes = post.toBytes(requests.url());
+            for (String body : requests.bodies()) {
+                byte[] bytes = requests.toBytes(body);
                 out.write((bytes.length + "\n").getBytes(UTF_8));
                 out.write(bytes);
             }

@@ -1,4 +1,4 @@
-/** Signed transfers, and feeding them to nodes. */
+/** Load generators. */
 @NullMarked
 package dev.rensa.bench.load;
 

@@ -47,48 +47,34 @@ public final class DefaultNetwork implements AutoCloseable {
      * Prepares the network; nothing is started.
      *
      * @param accounts each gets a million coins
-     * @param nodeSettings system properties of all nodes
-     * @param genesisOptions further options of {@code ./rensa genesis}, such as {@code --interval 10}
      */
-    public DefaultNetwork(
-            Path directory,
-            int validators,
-            List<FundedAccount> accounts,
-            Map<String, String> nodeSettings,
-            String... genesisOptions) {
-        this(ServiceProgram.selected(), directory, validators, accounts, nodeSettings, List.of(genesisOptions));
+    public DefaultNetwork(Path directory, int validators, List<FundedAccount> accounts) {
+        this(ServiceProgram.selected(), directory, validators, accounts);
     }
 
     /** The same with the programs of any build, and therefore with the defaults of that build. */
-    public DefaultNetwork(
-            ServiceProgram program,
-            Path directory,
-            int validators,
-            List<FundedAccount> accounts,
-            Map<String, String> nodeSettings,
-            List<String> genesisOptions) {
+    public DefaultNetwork(ServiceProgram program, Path directory, int validators, List<FundedAccount> accounts) {
         this.program = program;
-        this.genesis = created(program, directory.resolve("genesis"), validators, genesisOptions)
+        this.genesis = created(program, directory.resolve("genesis"), validators)
                 .withAllocations(Stream.concat(Stream.of(treasury), accounts.stream())
                         .map(account -> new Allocation(account.publicKey(), COINS_EACH))
                         .toList());
-        this.network = LocalNetwork.ofValidators(directory, validators, validators, genesis, nodeSettings);
+        this.network = LocalNetwork.ofValidators(directory, validators, validators, genesis, Map.of());
     }
 
-    private static Genesis created(ServiceProgram program, Path folder, int validators, List<String> options) {
+    private static Genesis created(ServiceProgram program, Path folder, int validators) {
         List<String> arguments = new ArrayList<>(program.command("node-service", Map.of()));
         arguments.addAll(List.of("genesis", "--name", "bench", "--for-tests", "--directory", folder.toString()));
         for (int i = 0; i < validators; i++) {
             arguments.add("--validator-key=" + new Address("validator", ValidatorKeys.publicKey(i)));
         }
-        arguments.addAll(options);
         try {
             Process command = new ProcessBuilder(arguments)
                     .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                     .redirectError(ProcessBuilder.Redirect.INHERIT)
                     .start();
             if (command.onExit().join().exitValue() != 0) {
-                throw new IllegalArgumentException("the command genesis refused " + options);
+                throw new IllegalStateException("the command genesis failed");
             }
             return GenesisDocument.parse(Files.readString(folder.resolve("genesis.json")));
         } catch (IOException e) {

@@ -20,48 +20,29 @@ public final class Report {
     /** The start of a report file's third line, by which {@link #requireReplaceable} recognises an earlier report. */
     private static final String CEILING_LINE_PREFIX = "Signature checks a second on all cores when the run began: ";
 
-    private final List<Figure> figures = new ArrayList<>();
-    private final Duration ceilingTime;
-    private final double firstCeiling;
-    private double lastCeiling;
+    private static final String LINE = "%-60s %20s %20s  %s";
 
-    /** Measures the signature ceiling for {@code ceilingTime} as a baseline, and prints the table header. */
+    private final List<String> tableRows = new ArrayList<>();
+    private final double ceiling;
+    private String part = "";
+
+    /** Measures the signature ceiling for {@code ceilingTime}, and prints it with the machine. */
     public Report(Duration ceilingTime) {
-        this.ceilingTime = ceilingTime;
-        this.firstCeiling = SignatureCeiling.measure(ceilingTime);
-        this.lastCeiling = firstCeiling;
+        this.ceiling = SignatureCeiling.measure(ceilingTime);
         say("%s", Machine.describe());
-        say("signature checks a second, all cores: %,.0f", firstCeiling);
-        say("%-2s %-52s %22s %12s %7s  %s", "", "", "measured", "ceiling", "ratio", "");
+        say("signature checks a second, all cores: %,.0f", ceiling);
     }
 
-    /** Verifications a second on all cores, as measured last. */
-    public double signatureCeiling() {
-        return lastCeiling;
-    }
-
-    /**
-     * Measures the ceiling again, because the speed of a shared machine varies. Call this method after a benchmark.
-     *
-     * @return the mean of the previous and the new measurement
-     */
-    public double ceilingAround() {
-        double before = lastCeiling;
-        lastCeiling = SignatureCeiling.measure(ceilingTime);
-        return (before + lastCeiling) / 2;
+    /** Prints the heading of a part, to which the next figures belong. */
+    public void begin(String name) {
+        part = name;
+        say("%n" + LINE, name, "median", "range", "");
     }
 
     /** Prints a figure and keeps it for the table. */
     public void add(Figure figure) {
-        figures.add(figure);
-        say(
-                "%-2s %-52s %22s %12s %7s  %s",
-                figure.part(),
-                figure.what(),
-                figure.valueText(),
-                figure.ceilingText(),
-                figure.ratioText(),
-                figure.note());
+        tableRows.add(String.join(" | ", part, figure.what(), figure.valueText(), figure.range(), figure.note()));
+        say(LINE, figure.what(), figure.valueText(), figure.range(), figure.note());
     }
 
     /** Prints a progress message, which the report file omits. */
@@ -91,20 +72,9 @@ public final class Report {
     public void writeMarkdown(Path file) throws IOException {
         StringBuilder text = new StringBuilder(1_024);
         text.append(Machine.describe()).append("\n\n");
-        text.append(CEILING_LINE_PREFIX).append(String.format(Locale.ROOT, "%,.0f.%n%n", firstCeiling));
-        text.append("| | what | measured | ceiling | ratio | |\n|---|---|---:|---:|---:|---|\n");
-        for (Figure figure : figures) {
-            text.append("| ")
-                    .append(String.join(
-                            " | ",
-                            figure.part(),
-                            figure.what(),
-                            figure.valueText(),
-                            figure.ceilingText(),
-                            figure.ratioText(),
-                            figure.note()))
-                    .append(" |\n");
-        }
+        text.append(CEILING_LINE_PREFIX).append(String.format(Locale.ROOT, "%,.0f.%n%n", ceiling));
+        text.append("| part | what | median | range | note |\n|---|---|---:|---:|---|\n");
+        tableRows.forEach(row -> text.append("| ").append(row).append(" |\n"));
         Files.writeString(file, text);
     }
 

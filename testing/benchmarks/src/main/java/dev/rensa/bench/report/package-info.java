@@ -1,4 +1,4 @@
-/** Figures, the ceiling that they stand beside, and the machine that both were measured on. */
+/** Figures, and the machine that they were measured on. */
 @NullMarked
 package dev.rensa.bench.report;
 

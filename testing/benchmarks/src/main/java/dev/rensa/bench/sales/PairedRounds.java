@@ -1,32 +1,26 @@
 package dev.rensa.bench.sales;
 
+import dev.rensa.bench.report.Figure;
 import dev.rensa.bench.report.Rounds;
 import java.util.List;
-import java.util.Locale;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
 
 /** One figure in all rounds of the current version, and in those of the baseline if it runs. */
 record PairedRounds(List<Rounds<SalesRound>> versions, ToDoubleFunction<SalesRound> figure) {
 
-    double median() {
-        return versions.getFirst().median(figure);
-    }
-
-    /** The spread, and the comparison with the baseline. */
-    String note() {
-        String spread = versions.getFirst().range("%,.1f", figure);
+    /** The median and range of the current version. Its note compares with the baseline. */
+    Figure toFigure(String what, String unit) {
+        Figure current = Figure.median(what, versions.getFirst(), figure, unit);
         if (versions.size() == 1) {
-            return spread;
+            return current;
         }
         Rounds<Double> ratios = ratios();
-        return String.format(
-                Locale.ROOT,
-                "%s; %.2f × (%s) the %,.1f of the baseline",
-                spread,
-                ratios.median(it -> it),
-                ratios.range("%.2f", it -> it),
-                versions.getLast().median(figure));
+        return current.withNote("%.2f × (%s) the %s of the baseline"
+                .formatted(
+                        ratios.median(it -> it),
+                        ratios.range(it -> it),
+                        Rounds.format(versions.getLast().median(figure))));
     }
 
     /** The machine's speed drifts, so each round is compared only with the baseline's next one. */

@@ -37,51 +37,26 @@ record Processes(List<Long> ids) {
 
     /** Bytes of their calls to write, also to sockets; 0 on systems other than Linux. */
     double writtenBytes() {
-        return ioCounter("wchar:");
-    }
-
-    /** Bytes of the system's file cache that they have changed. The system may count units larger than a page. */
-    double diskBytes() {
-        return ioCounter("write_bytes:");
-    }
-
-    private long ioCounter(String name) {
         return ids.stream()
                 .flatMap(id -> read(Path.of("/proc/" + id + "/io")).lines())
-                .filter(line -> line.startsWith(name))
+                .filter(line -> line.startsWith("wchar:"))
                 .mapToLong(line -> Long.parseLong(line.replaceAll("\\D", "")))
                 .sum();
     }
 
     /** Sends a signal such as {@code STOP}. A process that has just ended is no error. */
     void signal(String name) {
-        run(Stream.concat(
-                Stream.of("sh", "-c", "kill -" + name + " \"$@\"", "sh"),
-                ids.stream().map(String::valueOf)));
-    }
-
-    /** Runs a diagnostic command in each JVM. */
-    void jcmd(String command) {
-        for (long id : ids) {
-            if (run(Stream.of(jdkProgram("jcmd"), Long.toString(id), command)) != 0) {
-                throw new IllegalStateException("jcmd " + id + " " + command + " failed");
-            }
-        }
-    }
-
-    static String jdkProgram(String name) {
-        return Path.of(System.getProperty("java.home"), "bin", name).toString();
-    }
-
-    private static int run(Stream<String> command) {
+        List<String> command = Stream.concat(
+                        Stream.of("sh", "-c", "kill -" + name + " \"$@\"", "sh"),
+                        ids.stream().map(String::valueOf))
+                .toList();
         try {
-            return new ProcessBuilder(command.toList())
+            new ProcessBuilder(command)
                     .redirectErrorStream(true)
                     .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                     .start()
                     .onExit()
-                    .join()
-                    .exitValue();
+                    .join();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -4,10 +4,6 @@ package dev.rensa.bench.sales;
 enum SaleKind {
     /** By card. It spends the point that the customer's last sale earned, and two of a lot that expires later. */
     SPEND_AND_EARN(3, 1),
-    /** By card. */
-    SPEND(1, 0),
-    /** With the administrator's key. */
-    REDEMPTION(1, 0),
     /** A plain payment of one mon, with the administrator's key. */
     TRANSFER(1, 0);
 

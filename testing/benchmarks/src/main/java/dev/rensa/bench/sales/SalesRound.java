@@ -8,8 +8,7 @@ record SalesRound(int sales, double seconds, double p50Millis, double p99Millis,
     /**
      * What the processes have used since their start.
      *
-     * @param bytes written by the wallets and their database server
-     * @param diskBytes the same as the system counts it for the disk
+     * @param bytes written by the wallet and its database server
      */
     record Usage(
             double walletMillis,
@@ -17,7 +16,6 @@ record SalesRound(int sales, double seconds, double p50Millis, double p99Millis,
             double nodesMillis,
             double compilersMillis,
             double bytes,
-            double diskBytes,
             long blocks) {
 
         /** The CPU time of all services, without their compilers. */
@@ -37,10 +35,6 @@ record SalesRound(int sales, double seconds, double p50Millis, double p99Millis,
     /** The compilers' share of the services' CPU time. It is negative if a compiler thread has ended. */
     double compilersShare() {
         return used(Usage::compilersMillis) / (used(Usage::compilersMillis) + used(Usage::servicesMillis));
-    }
-
-    double perBlock(ToDoubleFunction<Usage> what) {
-        return used(what) / used(Usage::blocks);
     }
 
     double perSale(ToDoubleFunction<Usage> what) {

@@ -1,7 +1,6 @@
 package dev.rensa.bench.sales;
 
 import dev.rensa.bench.database.BenchPostgres;
-import dev.rensa.bench.database.DistantPostgres;
 import dev.rensa.bench.database.ServiceTables;
 import dev.rensa.bench.network.DefaultNetwork;
 import dev.rensa.bench.sales.SalesRound.Usage;
@@ -10,14 +9,11 @@ import dev.rensa.network.cluster.LocalWallet;
 import dev.rensa.network.cluster.NodeProbe;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -25,60 +21,43 @@ import org.jspecify.annotations.Nullable;
 /** The validators, wallet, database and tills of one version. Closing it stops every process. */
 final class ShopNetwork implements AutoCloseable {
 
-    static final int VALIDATORS = 4;
+    private static final int VALIDATORS = 4;
 
-    static final Map<String, String> SETTINGS = Map.ofEntries(
+    private static final Map<String, String> SETTINGS = Map.ofEntries(
             Map.entry(LocalWallet.ADMIN_KEY_SETTING, Shops.ADMIN),
             Map.entry("rensa.wallet.passphrase", "the passphrase of this benchmark"),
             Map.entry("rensa.wallet.access.requests-per-second", "1000000"));
 
     private final Version version;
-    private final Map<String, String> settings = new HashMap<>(SETTINGS);
     private final DefaultNetwork network;
     private final Optional<BenchPostgres> postgres;
-    private final Optional<DistantPostgres> distant;
     private final ServiceTables tables;
-    private final List<LocalWallet> wallets = new ArrayList<>();
+    private final LocalWallet wallet;
     private final Shops shops;
     private final Tills tills;
     private final long firstHeight;
-    private final long firstBytes;
 
     /** A suspended process would outlive Ctrl+C. */
     private final Thread resumeAtExit = new Thread(this::resume);
 
     private volatile @Nullable Processes suspended;
 
-    /** What a row with a network of its own changes. */
-    enum Variant {
-        USUAL,
-        /** The wallet reaches PostgreSQL over a relay, and the server has a standby. */
-        DISTANT,
-        /** The customers have coins. */
-        TRANSFERS
-    }
-
     /** Starts everything, and creates shops and customers. */
-    ShopNetwork(Version version, SalesPlan.Store database, Variant variant, Path directory, int customers) {
+    ShopNetwork(Version version, SalesPlan.Store database, SalesPlan.Row row, Path directory, int customers) {
         this.version = version;
-        List<String> options = version.spacingMillis().map(millis -> "--interval=" + millis).stream()
-                .toList();
-        network = new DefaultNetwork(version.program(), directory, VALIDATORS, List.of(), Map.of(), options);
+        network = new DefaultNetwork(version.program(), directory, VALIDATORS, List.of());
         postgres = database == SalesPlan.Store.SQLITE ? Optional.empty() : Optional.of(new BenchPostgres(directory));
+        Map<String, String> settings = new HashMap<>(SETTINGS);
         postgres.ifPresent(server -> settings.putAll(server.settings("wallet")));
-        distant =
-                postgres.filter(_ -> variant == Variant.DISTANT).map(server -> new DistantPostgres(server, directory));
-        distant.ifPresent(server -> settings.putAll(server.settings("wallet")));
         tables = postgres.map(BenchPostgres::tables)
                 .orElseGet(() -> new ServiceTables("jdbc:sqlite:" + directory.resolve("wallet/wallet.db")));
         Runtime.getRuntime().addShutdownHook(resumeAtExit);
         try {
-            wallets.add(network.startWithWallet(settings));
-            shops = new Shops(wallet(), network.fundedWallet("issuer"), customers);
-            if (variant == Variant.TRANSFERS) {
+            wallet = network.startWithWallet(settings);
+            shops = new Shops(wallet, network.fundedWallet("issuer"), customers);
+            if (row == SalesPlan.Row.TRANSFERS) {
                 shops.giveCoins(network.fundedWallet("bank"));
             }
-            firstBytes = variant == Variant.TRANSFERS ? keptBytes() : 0;
             firstHeight = leadingNode().status().height() + 1;
         } catch (RuntimeException | AssertionError e) {
             close();
@@ -92,11 +71,7 @@ final class ShopNetwork implements AutoCloseable {
     }
 
     LocalWallet wallet() {
-        return wallets.getFirst();
-    }
-
-    DistantPostgres distantServer() {
-        return distant.orElseThrow();
+        return wallet;
     }
 
     List<LocalNode> nodes() {
@@ -106,21 +81,12 @@ final class ShopNetwork implements AutoCloseable {
     SalesRound sell(SaleKind kind, int tillCount, Duration duration) {
         Usage before = usage();
         long end = System.nanoTime() + duration.toNanos();
-        return sell(before, kind, tillCount, () -> System.nanoTime() - end < 0);
-    }
-
-    SalesRound sell(SaleKind kind, int tillCount, int sales) {
-        AtomicInteger begun = new AtomicInteger(tillCount);
-        return sell(usage(), kind, Math.min(tillCount, sales), () -> begun.getAndIncrement() < sales);
+        return timed(before, () -> tills.sell(wallet, kind, tillCount, () -> System.nanoTime() - end < 0));
     }
 
     SalesRound sellAtRate(SaleKind kind, int perSecond, Duration duration) {
         Duration interval = Duration.ofSeconds(1).dividedBy(perSecond);
-        return timed(usage(), () -> tills.sellEvery(interval, wallet(), kind, (int) duration.dividedBy(interval)));
-    }
-
-    private SalesRound sell(Usage before, SaleKind kind, int tillCount, BooleanSupplier goesOn) {
-        return timed(before, () -> tills.sell(wallets, kind, tillCount, goesOn));
+        return timed(usage(), () -> tills.sellEvery(interval, wallet, kind, (int) duration.dividedBy(interval)));
     }
 
     private SalesRound timed(Usage before, Supplier<long[]> selling) {
@@ -136,40 +102,10 @@ final class ShopNetwork implements AutoCloseable {
                 usage());
     }
 
-    /** Runs a measurement while a second replica shares the database. */
-    <T> T withSecondReplica(Supplier<T> measurement) {
-        try (LocalWallet second = new LocalWallet(network.network(), "second-wallet", settings)) {
-            wallets.add(second);
-            second.start(version.program());
-            second.awaitReady();
-            return measurement.get();
-        } finally {
-            wallets.retainAll(List.of(wallet()));
-        }
-    }
-
     /** Describes the work that the wallet has left for later. */
     String backlog() {
         long blocks = leadingNode().status().height() - tables.number("SELECT MAX(height) FROM book_block");
         return "%,d blocks not in the books".formatted(blocks);
-    }
-
-    /** Waits until the wallet has done that work. */
-    void settle() {
-        tables.awaitBooks(leadingNode().status().height());
-    }
-
-    /** How much the database has grown for each transfer so far. Only for {@link Variant#TRANSFERS}. */
-    double keptBytesPerTransfer() {
-        return (double) (keptBytes() - firstBytes) / tills.sales().size();
-    }
-
-    /** The wallet keeps only the latest followed blocks. */
-    private long keptBytes() {
-        settle();
-        Map<String, Long> bytes = tables.bytes();
-        bytes.remove("followed_block");
-        return bytes.values().stream().mapToLong(Long::longValue).sum();
     }
 
     /** Fails unless the ledger has exactly the sales of the tills. Returns a sentence with the totals. */
@@ -204,12 +140,11 @@ final class ShopNetwork implements AutoCloseable {
                 nodeProcesses().cpuMillis(),
                 walletProcesses().compilersMillis() + nodeProcesses().compilersMillis(),
                 walletProcesses().writtenBytes() + server.writtenBytes(),
-                walletProcesses().diskBytes() + server.diskBytes(),
                 nodes().getFirst().client().status().height());
     }
 
     private Processes walletProcesses() {
-        return new Processes(wallets.stream().map(LocalWallet::processId).toList());
+        return new Processes(List.of(wallet.processId()));
     }
 
     private Processes serverProcesses() {
@@ -233,7 +168,6 @@ final class ShopNetwork implements AutoCloseable {
         try {
             network.close();
         } finally {
-            distant.ifPresent(DistantPostgres::close);
             postgres.ifPresent(BenchPostgres::close);
             Runtime.getRuntime().removeShutdownHook(resumeAtExit);
         }

@@ -72,18 +72,11 @@ final class Shops {
                     "/wallets/" + customer.id() + "/transfers",
                     "{'amount':" + kind.spent + ",'memo':'" + number + "','recipient':'" + shop.address() + "'}");
         }
-        if (kind == SaleKind.REDEMPTION) {
-            return new Post(
-                    ADMIN,
-                    "/wallets/" + customer.id() + "/operations",
-                    "{'operations':[{'kind':'redeem','asset':'" + ASSET + "','amount':" + kind.spent + ",'memo':'"
-                            + number + "','recipient':'" + shop.address() + "'}]}");
-        }
-        String earning = kind.earned == 0 ? "" : ",'earnAmount':" + kind.earned;
         return new Post(
                 shop.secret(),
                 "/sales",
-                "{'order':'" + number + "','card':'" + customer.secret() + "','amount':" + kind.spent + earning + "}");
+                "{'order':'" + number + "','card':'" + customer.secret() + "','amount':" + kind.spent + ",'earnAmount':"
+                        + kind.earned + "}");
     }
 
     /** The address of a sale's customer. */

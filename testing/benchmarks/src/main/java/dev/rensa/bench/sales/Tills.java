@@ -35,13 +35,13 @@ final class Tills {
     }
 
     /**
-     * Sells at least once per till. Each sale of a till goes to the next wallet, as a load balancer would send it.
+     * Sells at least once per till.
      *
      * @param goesOn is asked after each sale
      * @return the times of the sales in nanoseconds, in ascending order
      */
-    long[] sell(List<LocalWallet> wallets, SaleKind kind, int tills, BooleanSupplier goesOn) {
-        return atEach(tills, till -> sellAt(till, wallets, kind, goesOn));
+    long[] sell(LocalWallet wallet, SaleKind kind, int tills, BooleanSupplier goesOn) {
+        return atEach(tills, _ -> sellAt(wallet, kind, goesOn));
     }
 
     /**
@@ -75,19 +75,14 @@ final class Tills {
                 .toArray();
     }
 
-    private long[] sellAt(int till, List<LocalWallet> wallets, SaleKind kind, BooleanSupplier goesOn) {
-        List<TillConnection> connections =
-                wallets.stream().map(wallet -> new TillConnection(wallet.url())).toList();
+    private long[] sellAt(LocalWallet wallet, SaleKind kind, BooleanSupplier goesOn) {
         LongStream.Builder nanos = LongStream.builder();
-        try {
-            int turn = till;
+        try (TillConnection connection = new TillConnection(wallet.url())) {
             do {
                 long start = System.nanoTime();
-                sellOnce(connections.get(turn++ % connections.size()), kind);
+                sellOnce(connection, kind);
                 nanos.add(System.nanoTime() - start);
             } while (goesOn.getAsBoolean());
-        } finally {
-            connections.forEach(TillConnection::close);
         }
         return nanos.build().toArray();
     }

@@ -19,11 +19,6 @@ final class Turns implements AutoCloseable {
         networks.add(start.get());
     }
 
-    /** Suspends all versions but the current one, and returns it. */
-    ShopNetwork current() {
-        return only(networks.getFirst());
-    }
-
     /** Gives each version one turn. */
     <T> List<T> each(Function<ShopNetwork, T> turn) {
         return networks.stream().map(network -> turn.apply(only(network))).toList();
@@ -36,11 +31,6 @@ final class Turns implements AutoCloseable {
                 .mapToObj(version -> new Rounds<>(
                         results.stream().map(round -> round.get(version)).toList()))
                 .toList();
-    }
-
-    /** Lets each version finish the work that a full load has left. */
-    void settle() {
-        networks.forEach(network -> only(network).settle());
     }
 
     private ShopNetwork only(ShopNetwork running) {

@@ -1,4 +1,4 @@
-/** Parts t and w: what a shop gets from the ledger's speed, when many customers spend or buy points through the wallet. */
+/** {@code sales}: payments and sales by card through the wallet and four validators. */
 @NullMarked
 package dev.rensa.bench.sales;
 

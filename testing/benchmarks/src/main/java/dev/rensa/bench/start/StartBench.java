@@ -21,12 +21,14 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/** (e) Start time and memory of each service on the JVM, with an AOT cache, and as a native program if one is built. */
+/** Start time and memory of each service on the JVM, with an AOT cache, and as a native program if one is built. */
 public final class StartBench {
 
     private static final int RUNS = 3;
 
     private static final List<String> NAMES = List.of("node", "wallet", "explorer");
+
+    private record Start(double seconds, double mebibytes) {}
 
     private StartBench() {}
 
@@ -36,24 +38,24 @@ public final class StartBench {
         if (NAMES.stream().allMatch(name -> Packaging.hasNativeProgram(name + "-service"))) {
             measure(Packaging.NATIVE, directory, report);
         } else {
-            System.out.println("Native programs are not measured. Build them with ./rensa native.");
+            report.progress("native programs are skipped: build them with ./rensa native");
         }
     }
 
-    /** The median time from the start of a service until it is ready. Stops it again. */
-    public static Figure startToReady(String part, String name, LocalService service, Packaging packaging) {
-        List<Double> millis = new ArrayList<>();
+    /** Starts a service several times, and stops it again. */
+    private static void measureStarts(String name, LocalService service, Packaging packaging, Report report) {
+        List<Start> starts = new ArrayList<>();
         for (int i = 0; i < RUNS; i++) {
             // This may first record a cache.
             ServiceProcess process = service.start(packaging);
             long began = System.nanoTime();
             service.awaitReady();
-            millis.add((System.nanoTime() - began) / 1e6);
+            starts.add(new Start((System.nanoTime() - began) / 1e9, process.residentMebibytes()));
             process.stop();
         }
-        Rounds<Double> rounds = new Rounds<>(millis);
-        return Figure.of(
-                part, "start to ready, " + name, rounds.median(it -> it), "ms", "median of " + rounds.text(it -> it));
+        Rounds<Start> rounds = new Rounds<>(starts);
+        report.add(Figure.median("start to ready, " + name, rounds, Start::seconds, "s"));
+        report.add(Figure.median("memory when ready, " + name, rounds, Start::mebibytes, "MiB"));
     }
 
     private static void measure(Packaging packaging, Path directory, Report report) {
@@ -71,22 +73,16 @@ public final class StartBench {
             for (int i = 0; i < services.size(); i++) {
                 String name = NAMES.get(i) + ", " + form;
                 LocalService service = services.get(i);
-                report.add(startToReady("e", name, service, packaging));
-                ServiceProcess process = service.start(packaging);
+                measureStarts(name, service, packaging, report);
+                processes.put(name, service.start(packaging));
                 service.awaitReady();
-                processes.put(name, process);
-                report.add(Figure.of("e", "memory when ready, " + name, process.residentMebibytes(), "MiB", ""));
             }
             new TrainingLoad(List.of(node.client(), peer.client()), wallet.client(), explorer.client())
                     .run(TrainingLoad.Extent.FULL);
             processes.forEach((name, process) -> {
-                report.add(Figure.of("e", "memory after the load, " + name, process.residentMebibytes(), "MiB", ""));
+                report.add(Figure.of("memory after the load, " + name, process.residentMebibytes(), "MiB"));
                 report.add(Figure.of(
-                        "e",
-                        "CPU time of start and load, " + name,
-                        process.cpuTime().toMillis() / 1e3,
-                        "s",
-                        ""));
+                        "CPU time of start and load, " + name, process.cpuTime().toMillis() / 1e3, "s"));
             });
         }
     }

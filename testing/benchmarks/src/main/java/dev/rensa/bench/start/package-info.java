@@ -1,4 +1,4 @@
-/** (e) How long a node takes to start. */
+/** {@code start}: start time and memory of the services. */
 @NullMarked
 package dev.rensa.bench.start;
 

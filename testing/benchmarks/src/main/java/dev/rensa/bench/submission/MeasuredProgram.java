@@ -3,7 +3,7 @@ package dev.rensa.bench.submission;
 import dev.rensa.bench.load.PostRequests;
 import java.time.Duration;
 
-/** A program that accepts signed transfers as single requests. It mines a block per second, or is four validators. */
+/** Four validators, of which the first accepts signed transfers as single requests. */
 public interface MeasuredProgram extends AutoCloseable {
 
     /** Far more than connections, so that a transfer rarely overtakes the previous one of its sender. */
@@ -12,14 +12,8 @@ public interface MeasuredProgram extends AutoCloseable {
     /** Its name in the report. */
     String name();
 
-    /** Its version, as the running program reports it. */
-    String version();
-
     /** Signs the next transfers. The program is ready for them afterwards. */
     PostRequests prepare(int transfers);
-
-    /** Mines a block now. Validators make their blocks without being asked. */
-    default void mine() {}
 
     /** Transfers in its mempool. */
     long waiting();

@@ -1,4 +1,4 @@
-/** (f) The three ways of submitting transfers. */
+/** {@code submission}: single requests to one of four validators. */
 @NullMarked
 package dev.rensa.bench.submission;
 

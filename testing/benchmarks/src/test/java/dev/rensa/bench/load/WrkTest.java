@@ -13,7 +13,6 @@ import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
@@ -61,10 +60,7 @@ class WrkTest {
         server.start();
         try {
             URI url = URI.create("http://127.0.0.1:" + server.getAddress().getPort() + "/");
-            List<PostRequests.Post> posts = bodies.stream()
-                    .map(body -> new PostRequests.Post(Map.of(), body))
-                    .toList();
-            Wrk.prepare(directory, new PostRequests(url, posts, 200, "good")).replay();
+            Wrk.prepare(directory, new PostRequests(url, bodies, 200, "good")).replay();
         } finally {
             server.stop(0);
         }

@@ -1,6 +1,5 @@
 package dev.rensa.network.line;
 
-import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
 /** The line to one machine. All connections that lead there share its capacity. Thread-safe. */
@@ -13,19 +12,9 @@ public final class Line {
     private static final long BYTES_PER_LOSS = 146_000;
 
     private long bytesPerSecond = Long.MAX_VALUE;
-    private volatile Duration delay = Lines.DELAY;
     private boolean isLossy;
     private long freeNanos = System.nanoTime();
     private long carriedBytes;
-
-    /** Replaces {@link Lines#DELAY}. */
-    public void setDelay(Duration oneWay) {
-        delay = oneWay;
-    }
-
-    Duration delay() {
-        return delay;
-    }
 
     public synchronized void limit(long newBytesPerSecond) {
         bytesPerSecond = newBytesPerSecond;
@@ -37,18 +26,13 @@ public final class Line {
         isLossy = true;
     }
 
-    /** What the machine has received, with TLS and without the headers of TCP. */
-    public synchronized long carriedBytes() {
-        return carriedBytes;
-    }
-
     /** Returns when these bytes have passed, as {@link System#nanoTime}. */
     synchronized long carry(int bytes) {
         boolean stalls = isLossy && carriedBytes % BYTES_PER_LOSS + bytes >= BYTES_PER_LOSS;
         carriedBytes += bytes;
         freeNanos = Math.max(freeNanos, System.nanoTime())
                 + TimeUnit.SECONDS.toNanos(bytes) / bytesPerSecond
-                + (stalls ? 2 * delay.toNanos() : 0);
+                + (stalls ? 2 * Lines.DELAY.toNanos() : 0);
         return freeNanos;
     }
 }

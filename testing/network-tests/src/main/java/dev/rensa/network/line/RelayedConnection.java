@@ -41,7 +41,7 @@ final class RelayedConnection implements AutoCloseable {
             for (int count = stream.read(buffer); count >= 0 && !isDead; count = stream.read(buffer)) {
                 byte[] piece = Arrays.copyOf(buffer, count);
                 LockSupport.parkNanos(line.carry(count) - System.nanoTime());
-                long dueNanos = System.nanoTime() + line.delay().toNanos();
+                long dueNanos = System.nanoTime() + Lines.DELAY.toNanos();
                 later.execute(() -> write(to, piece, dueNanos));
             }
         } catch (IOException _) {

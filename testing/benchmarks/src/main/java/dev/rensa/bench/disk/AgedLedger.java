@@ -1,4 +1,4 @@
-package dev.rensa.bench.age;
+package dev.rensa.bench.disk;
 
 import dev.rensa.network.cluster.FundedAccount;
 import dev.rensa.network.cluster.ValidatorKeys;
@@ -6,9 +6,6 @@ import dev.rensa.node.chain.Chain;
 import dev.rensa.node.chain.block.BlockOutcome;
 import dev.rensa.node.chain.block.HeaderTemplate;
 import dev.rensa.node.chain.state.BackgroundWork;
-import dev.rensa.node.maintenance.BackupSource;
-import dev.rensa.node.maintenance.ChainBackup;
-import dev.rensa.node.maintenance.ProgressBar;
 import dev.rensa.node.quorum.finality.VotingConsensus;
 import dev.rensa.node.store.RocksStorage;
 import dev.rensa.protocol.block.Block;
@@ -28,11 +25,7 @@ import dev.rensa.protocol.quorum.Vote;
 import dev.rensa.protocol.quorum.VoteKind;
 import dev.rensa.protocol.quorum.VoteStatement;
 import dev.rensa.protocol.transaction.Transaction;
-import java.io.OutputStream;
-import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -41,14 +34,13 @@ import java.util.stream.Stream;
 /** The store of a validator in this process, which grows by certified blocks as on a busy network of four. */
 final class AgedLedger implements AutoCloseable {
 
-    static final int VALIDATORS = 4;
-    static final long SPACING_MILLIS = 100;
+    private static final int VALIDATORS = 4;
+    private static final long SPACING_MILLIS = 100;
 
     /** Those that pay each other in the generated blocks. */
-    static final int ACCOUNTS = 1_000;
+    private static final int ACCOUNTS = 1_000;
 
-    /** Two more accounts have coins, for payments to the running nodes. */
-    static final Genesis GENESIS = new Genesis(
+    private static final Genesis GENESIS = new Genesis(
             "bench-age",
             "rns",
             "RNS",
@@ -63,12 +55,12 @@ final class AgedLedger implements AutoCloseable {
             1_000,
             4 << 20,
             Amount.ZERO,
-            IntStream.range(0, ACCOUNTS + 2)
+            IntStream.range(0, ACCOUNTS)
                     .mapToObj(number -> new Allocation(new FundedAccount(number).publicKey(), Amount.ofCoins(1_000)))
                     .toList(),
             Optional.of(new QuorumRules(ValidatorKeys.first(VALIDATORS), 60_000, RulesVersion.NEWEST)));
 
-    static final BlockHash NETWORK = GENESIS.networkHash();
+    private static final BlockHash NETWORK = GENESIS.networkHash();
 
     private static final List<PrivateKey> SIGNERS = IntStream.range(0, VALIDATORS - 1)
             .mapToObj(ValidatorKeys::privateKey)
@@ -80,18 +72,15 @@ final class AgedLedger implements AutoCloseable {
     private final VotingConsensus consensus;
     private final Chain chain;
     private final int paymentsPerBlock;
-    private final Optional<Duration> window;
     private long payments;
-    private long longestStepNanos;
 
     /** Opens the store in the folder {@code chain} of a directory. It must have no payments yet. */
-    AgedLedger(Path directory, int paymentsPerBlock, Optional<Duration> window) {
+    AgedLedger(Path directory, int paymentsPerBlock) {
         // Not synced: the store is created again if a crash damages it.
         this.storage = RocksStorage.open(directory.resolve("chain"), false);
         this.consensus = new VotingConsensus(GENESIS, NETWORK, storage);
         this.chain = Chain.open(GENESIS, storage, 10_000, BackgroundWork.AT_ONCE, consensus);
         this.paymentsPerBlock = paymentsPerBlock;
-        this.window = window;
     }
 
     /** Adds blocks, and treats the old ones as a node does every two seconds. */
@@ -99,7 +88,7 @@ final class AgedLedger implements AutoCloseable {
         while (chain.head().height() < height) {
             addBlock();
             if (chain.head().height() % 20 == 0) {
-                tidy();
+                thinOldBlocks();
             }
         }
     }
@@ -129,7 +118,7 @@ final class AgedLedger implements AutoCloseable {
     }
 
     /** Three validators sign in the slot of the block's height. */
-    static Certificate certify(BlockHeader header) {
+    private static Certificate certify(BlockHeader header) {
         Validators validators = GENESIS.quorum().orElseThrow().validators();
         VoteStatement statement =
                 new VoteStatement(validators.epochId(0), header.height(), VoteKind.FINALIZE, header.hash());
@@ -143,29 +132,10 @@ final class AgedLedger implements AutoCloseable {
         return sender.transfer(chain.networkHash(), recipient, Amount.ofMon(1), Amount.ZERO);
     }
 
-    private void tidy() {
-        long now = chain.head().header().timestampMillis();
-        window.ifPresent(kept -> chain.history().giveUpBefore(now - kept.toMillis(), Long.MAX_VALUE));
+    private void thinOldBlocks() {
         for (boolean hasMore = true; hasMore; ) {
-            long began = System.nanoTime();
-            // Otherwise the measured nodes would index the empty past.
             hasMore = chain.history().indexIssues() || chain.history().step();
-            longestStepNanos = Math.max(longestStepNanos, System.nanoTime() - began);
         }
-    }
-
-    /** How long one step of deleting or thinning blocks has kept the writer from the consensus. */
-    double longestStepMillis() {
-        return longestStepNanos / 1e6;
-    }
-
-    BackupSource source() {
-        return BackupSource.of(chain, consensus);
-    }
-
-    static void backUp(BackupSource source, Path folder) {
-        PrintStream silent = new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8);
-        ChainBackup.run(source, folder, Optional.empty(), new ProgressBar(silent, false, System::nanoTime));
     }
 
     @Override

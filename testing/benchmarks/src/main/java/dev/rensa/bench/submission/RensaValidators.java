@@ -1,27 +1,28 @@
 package dev.rensa.bench.submission;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.rensa.bench.finality.FinalChain;
 import dev.rensa.bench.load.PostRequests;
-import dev.rensa.bench.load.SignedLoad;
 import dev.rensa.bench.network.DefaultNetwork;
 import dev.rensa.network.cluster.FundedAccount;
 import dev.rensa.network.cluster.LocalNetwork;
 import dev.rensa.network.cluster.LocalNode;
-import dev.rensa.network.cluster.TestGenesis;
+import dev.rensa.protocol.api.TransactionRequest;
+import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.genesis.Genesis;
+import dev.rensa.protocol.money.Amount;
+import dev.rensa.protocol.transaction.Transaction;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.IntStream;
 
-/** One packaged node with funded senders. It mines alone, or is the first of four validators. */
-final class MeasuredNode implements MeasuredProgram {
+/** Four packaged validators with funded senders. */
+final class RensaValidators implements MeasuredProgram {
 
-    /** The miner's default limit per second. A block on request takes only some milliseconds. */
-    private static final long HASHES_PER_BLOCK = 20_000;
-
-    private static final int BLOCK_BYTES = 16 << 20;
+    private static final ObjectMapper JSON = new ObjectMapper();
     private static final int OK = 200;
+    private static final Amount MON = Amount.ofMon(1);
 
     private final List<FundedAccount> senders =
             IntStream.range(0, SENDERS).mapToObj(FundedAccount::new).toList();
@@ -30,15 +31,9 @@ final class MeasuredNode implements MeasuredProgram {
     private long countedHeight;
     private long confirmed;
 
-    /** Does not start the node yet. */
-    MeasuredNode(Path directory) {
-        this.genesis = TestGenesis.of("bench", HASHES_PER_BLOCK, BLOCK_BYTES, senders);
-        this.network = new LocalNetwork(directory, 1, genesis, Map.of());
-    }
-
-    /** Validators with the default genesis. Does not start them yet. */
-    MeasuredNode(Path directory, int validators) {
-        DefaultNetwork prepared = new DefaultNetwork(directory, validators, senders, Map.of());
+    /** Does not start them yet. */
+    RensaValidators(Path directory) {
+        DefaultNetwork prepared = new DefaultNetwork(directory, FinalChain.VALIDATORS, senders);
         this.genesis = prepared.genesis();
         this.network = prepared.network();
     }
@@ -53,19 +48,13 @@ final class MeasuredNode implements MeasuredProgram {
 
     @Override
     public String name() {
-        return genesis.quorum().isEmpty() ? "node" : network.nodes().size() + " validators";
-    }
-
-    @Override
-    public String version() {
-        return node().client().status().version();
+        return "Rensa";
     }
 
     @Override
     public PostRequests prepare(int transfers) {
-        SignedLoad load = SignedLoad.sign(genesis, senders, 1, transfers);
-        List<PostRequests.Post> posts = IntStream.range(0, transfers)
-                .mapToObj(number -> new PostRequests.Post(Map.of(), load.json(number, genesis.addressPrefix())))
+        List<String> posts = IntStream.range(0, transfers)
+                .mapToObj(number -> transfer(number % SENDERS))
                 .toList();
         // The start comes after the signing, so that the first round meets a node that has just become ready.
         if (!node().isRunning()) {
@@ -74,12 +63,12 @@ final class MeasuredNode implements MeasuredProgram {
         return new PostRequests(node().url().resolve("/transactions"), posts, OK, "");
     }
 
-    @Override
-    public void mine() {
-        if (genesis.quorum().isEmpty()) {
-            // The running miner can replace one block with an older template of the same height, but not two.
-            node().client().mine(2);
-        }
+    /** Each sender pays the next one. */
+    private String transfer(int sender) {
+        PublicKey recipient = senders.get((sender + 1) % SENDERS).publicKey();
+        Transaction transfer = senders.get(sender).transfer(genesis.networkHash(), recipient, MON, MON);
+        return JSON.valueToTree(TransactionRequest.of(transfer, genesis.addressPrefix()))
+                .toString();
     }
 
     @Override

@@ -1,5 +1,0 @@
-/** (c) Whole nodes in this process over real sockets. */
-@NullMarked
-package dev.rensa.bench.propagation;
-
-import org.jspecify.annotations.NullMarked;
