@@ -41,6 +41,13 @@ updates:
     groups:
       site:
         patterns: ["*"]
+  - package-ecosystem: pip
+    directory: /.ci/python
+    schedule:
+      interval: monthly
+    groups:
+      python-checks:
+        patterns: ["*"]
   - package-ecosystem: gomod
     directory: /testing/benchmarks/cometbft-coins
     schedule:

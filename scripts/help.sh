@@ -44,9 +44,10 @@ Usage: ./rensa test [WHAT] [options]
   long                        the other additional tests, and all seeds
   images                      build the container images, and start them
   checks                      only the static checks
+  scripts [--write]           only those of shell, Python and JavaScript; --write formats them
   CLASS[#METHOD]              one class or one test
   cluster                     the chart, on the cluster that KUBECONFIG names; see CONTRIBUTING.md
-  upgrade                     replace validators and wallets of earlier releases one by one, under load
+  upgrade                     replace validators and wallets of the last release one by one, under load
   aged                        the tests of released data, with a clock that is 400 days ahead
   native                      build the native programs, and play the demo and other stories on them
 

@@ -12,7 +12,7 @@ test_command() {
             for argument in "$@"; do
                 case $argument in
                     -*) ;;
-                    changed | all | rest | ci | long | images | checks | cluster | native | upgrade | aged | *Test | *IT | *'#'*) fail "Name the tests before the options: ./rensa test $argument …" ;;
+                    changed | all | rest | ci | long | images | checks | scripts | cluster | native | upgrade | aged | *Test | *IT | *'#'*) fail "Name the tests before the options: ./rensa test $argument …" ;;
                 esac
             done
             ;;
@@ -31,6 +31,7 @@ test_command() {
         images) test_tools_install -Dcontainers=true "$@" && test_named ImagesIT -Dcontainers=true "$@" ;;
         aged) test_aged "$@" ;;
         checks) test_checks "$@" ;;
+        scripts) lint_scripts "$@" && say "The scripts have passed." ;;
         *) test_named "$what" "$@" ;;
     esac
 }
@@ -95,20 +96,7 @@ test_has_no_tag() {
 # Checks scripts and pages, and prepares the checks of the Java code. Maven does not compile again when only the compiler's
 # options change, so classes of an unchecked build would pass unseen.
 test_checked() {
-    if command -v shellcheck >/dev/null; then
-        (cd "$root" && shellcheck rensa cli/src/main/bin/rensa site/build \
-            scripts/*.sh .ci/*.sh .ci/{run,lint,release,cluster,kind,quick-start,native,rehearsal,arm,sign-in}) \
-            || fail "The scripts have the faults above."
-    else
-        say "The scripts are not checked, because ShellCheck is missing."
-    fi
-    if command -v npm >/dev/null; then
-        (cd "$root/libs/service-base/src/test/browsers" && npm ci --loglevel error --ignore-scripts --no-audit --no-fund && node check.js) \
-            || fail "The pages did not pass the check for the oldest browsers. The reason is above."
-        node "$root/libs/service-base/src/test/browsers/lint.js" || fail "The pages' scripts have the faults above."
-    else
-        say "The pages are not checked, because npm is missing."
-    fi
+    lint_scripts || exit
     rm -rf "$root"/{.,libs,testing}/*/target/{classes,test-classes,maven-status}
 }
 
@@ -117,6 +105,7 @@ test_checks() {
         shift
         command -v shellcheck >/dev/null || test_tools_offer shellcheck || fail "--strict needs ShellCheck."
         command -v npm >/dev/null || test_tools_offer nodejs npm || fail "--strict needs npm."
+        lint_has_python || { test_tools_offer python3-venv && lint_has_python; } || fail "--strict needs Python 3.11 or later with venv."
     fi
     test_prepare
     test_checked

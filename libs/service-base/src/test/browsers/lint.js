@@ -1,12 +1,12 @@
-// Checks the types, the style and the format of the pages' scripts. With --write it also formats them.
-// The older scripts in untyped.txt are left out. A script can leave that list, but no script is added to it.
+// Checks the style and the format of the scripts in its arguments, and the types of those that belong to the pages.
+// With --write it also formats them. scripts/lint.sh calls it.
 import { spawnSync } from "node:child_process";
-import { readFileSync, writeFileSync } from "node:fs";
-import { join } from "node:path";
+import { writeFileSync } from "node:fs";
+import { join, resolve } from "node:path";
 import { pathToFileURL } from "node:url";
 import openapiTypes, { astToString } from "openapi-typescript";
 import ts from "typescript";
-import { filesIn, PAGES, ROOT } from "./pages.js";
+import { PAGES, ROOT } from "./pages.js";
 
 const HERE = join(ROOT, "libs/service-base/src/test/browsers");
 const WALLET_TYPES = join(HERE, "node_modules/wallet-api.d.ts");
@@ -30,7 +30,7 @@ function passesBiome(scripts) {
   const biome = join(HERE, "node_modules/@biomejs/biome/bin/biome");
   const write = process.argv.includes("--write") ? ["--write"] : [];
   const command = [biome, "check", "--error-on-warnings", `--config-path=${HERE}`, ...write, ...scripts];
-  return spawnSync(process.execPath, command, { cwd: ROOT, stdio: "inherit" }).status === 0;
+  return spawnSync(process.execPath, command, { cwd: HERE, stdio: "inherit" }).status === 0;
 }
 
 /**
@@ -47,14 +47,13 @@ async function passesTypes(scripts) {
   return faults.length === 0;
 }
 
-const untyped = readFileSync(join(HERE, "untyped.txt"), "utf8")
-  .split(/\r?\n/)
-  .map((file) => join(ROOT, file));
-const scripts = filesIn(PAGES).filter((file) => /(?<!\.min)\.js$/.test(file) && !untyped.includes(file));
+const scripts = process.argv
+  .slice(2)
+  .filter((argument) => argument !== "--write")
+  .map((file) => resolve(file));
 if (!passesBiome(scripts)) {
-  console.error(`This command corrects the format: node ${process.argv[1]} --write`);
   process.exitCode = 1;
 }
-if (!(await passesTypes(scripts))) {
+if (!(await passesTypes(scripts.filter((file) => PAGES.some((folder) => file.startsWith(folder)))))) {
   process.exitCode = 1;
 }
