@@ -39,8 +39,8 @@ bench_command() {
     local classes="$root/testing/benchmarks/target/classes:$root/testing/benchmarks/target/lib/*:$root/testing/network-tests/target/classes"
     classes=$classes:$root/cli/target/classes:$root/libs/client/target/classes
     commit=$(git -C "$root" rev-parse --short HEAD 2>/dev/null) || commit=unknown
-    if git -C "$root" cat-file -e "$CLUSTER_RELEASED_LAST^{commit}" 2>/dev/null; then
-        release=$home/released/$CLUSTER_RELEASED_LAST
+    if git -C "$root" cat-file -e "$CLUSTER_RELEASED^{commit}" 2>/dev/null; then
+        release=$home/released/$CLUSTER_RELEASED
     fi
     set -- -Dbench.commit="$commit" -Dbench.release="$release" \
         -cp "$classes:$node/app/*:$node/lib/main/*:$node/lib/boot/*" dev.rensa.bench.Bench "$home/bench" "$@"
@@ -48,8 +48,8 @@ bench_command() {
     # With this status the program asks for the release, before it measures anything.
     [ "$status" -eq 75 ] || return "$status"
     say "Building the last release for the comparison."
-    upgrade_build "$CLUSTER_RELEASED_LAST" node-service
-    upgrade_build "$CLUSTER_RELEASED_LAST" wallet-service
+    upgrade_build node-service
+    upgrade_build wallet-service
     bench_java "$@"
 }
 
