@@ -88,8 +88,18 @@ class JointCommandsTest {
         assertThat(run("submit ~/pay" + ACCOUNT, "").status()).isEqualTo(4);
         node.on("POST /transactions", 409, "{'code':'replacement-fee-too-low'}");
         assertThat(run("submit ~/pay --timeout 0" + ACCOUNT, "").status()).isEqualTo(4);
+        node.on("POST /transactions", 403, "{}");
+        assertThat(run("submit ~/pay" + ACCOUNT, "").status()).isEqualTo(4);
+        node.on("POST /transactions", 403, "{'code':'foreign-origin'}");
+        assertThat(run("submit ~/pay" + ACCOUNT, "").status()).isEqualTo(4);
+
         node.on("POST /transactions", 422, "{'code':'insufficient-funds'}");
-        assertThat(run("submit ~/pay" + ACCOUNT, "").err()).contains("refuses", "The signatures stay valid");
+        CliRun unpaid = run("submit ~/pay" + ACCOUNT, "");
+        assertThat(unpaid.status()).isOne();
+        assertThat(unpaid.err()).contains("refuses", "The signatures stay valid");
+
+        node.on("GET /status", "{'nodeKey':'00','role':'validator','ledger':{'rules':4},'networkHash':'other'}");
+        assertThat(run("submit ~/pay" + ACCOUNT, "").status()).isEqualTo(4);
     }
 
     @Test

@@ -5,6 +5,9 @@ import dev.rensa.cli.terminal.CommandFailure;
 import dev.rensa.cli.terminal.Display;
 import dev.rensa.cli.terminal.ExitStatus;
 import dev.rensa.cli.terminal.Terminal;
+import dev.rensa.client.error.JointException;
+import dev.rensa.client.error.RefusalException;
+import dev.rensa.client.joint.JointLedger;
 import dev.rensa.client.joint.Proposal;
 import dev.rensa.client.joint.Submission;
 import dev.rensa.client.receipt.ProvenPayment;
@@ -15,6 +18,7 @@ import java.util.List;
 /** Submits a proposal, and turns its outcome into sentences and an exit status. */
 record JointSubmission(Proposal proposal, List<String> restores, NodeSession session) {
 
+    private static final int BREAKS_A_RULE = 422;
     private static final String REPEAT = " Submit it again, which is safe. Do not make a new proposal.";
 
     void run(Duration patience) {
@@ -55,17 +59,39 @@ record JointSubmission(Proposal proposal, List<String> restores, NodeSession ses
         ReceiptVerifier verifier = verifier();
         NodeSession.Reached node = session.reach().getFirst();
         try (var _ = session.terminal().progress("Waiting for the proposal")) {
-            return node.withJointLedger(ledger -> ledger.submit(proposal, patience, verifier));
+            return node.withJointLedger(ledger -> deliver(node, ledger, patience, verifier));
         } catch (IllegalArgumentException unreadable) {
             throw unanswered(node);
         } catch (CommandFailure failure) {
-            if (failure.status() == ExitStatus.UNAVAILABLE) {
-                throw unanswered(node);
-            }
-            throw CommandFailure.refused(
-                    failure.code(),
-                    failure.getMessage() + " The signatures stay valid: submit the proposal later, or cancel it.");
+            throw failure.status() == ExitStatus.UNAVAILABLE ? unanswered(node) : failure;
         }
+    }
+
+    private Submission deliver(
+            NodeSession.Reached node, JointLedger ledger, Duration patience, ReceiptVerifier verifier) {
+        try {
+            return ledger.submit(proposal, patience, verifier);
+        } catch (RefusalException refusal) {
+            throw refused(node, refusal);
+        } catch (JointException e) {
+            // A node of another network cannot know whether the proposal was paid.
+            throw e.code().equals("wrong-network") ? open(e.code(), e.getMessage() + REPEAT) : e;
+        }
+    }
+
+    /**
+     * A node judges a transaction by the ledger's rules only while its nonce is unused, so that refusal proves that the
+     * proposal is unpaid. After any other refusal, such as a proxy's, an earlier submission may have been carried out.
+     */
+    private static CommandFailure refused(NodeSession.Reached node, RefusalException refusal) {
+        if (refusal.code().isEmpty() || refusal.status() >= 500) {
+            return unanswered(node);
+        }
+        String reason = node.name() + " refuses: " + refusal.detail() + ".";
+        return refusal.status() == BREAKS_A_RULE
+                ? CommandFailure.refused(
+                        refusal.code(), reason + " The signatures stay valid: submit the proposal later, or cancel it.")
+                : open(refusal.code(), reason + " This does not show that the proposal is unpaid." + REPEAT);
     }
 
     private static CommandFailure unanswered(NodeSession.Reached node) {
