@@ -16,6 +16,7 @@ import picocli.CommandLine.Parameters;
 final class ProposeCommands {
 
     private static final String ASSET = "its symbol";
+    private static final String LOT = "the expiry date of the lot, or never (default: those that expire first)";
     private static final String FILES = " --account treasury.json --out FILE";
 
     private ProposeCommands() {}
@@ -34,8 +35,9 @@ final class ProposeCommands {
                     @Nullable
                     String symbol,
             @Option(names = "--to", required = true, paramLabel = "ADDRESS", description = "the payee") String to,
+            @Option(names = "--last-day", paramLabel = "DAY", description = LOT) @Nullable String lastDay,
             @Mixin Proposing proposing) {
-        proposing.pay(amount, symbol == null ? null : asset(symbol), to);
+        proposing.pay(amount, symbol == null ? null : asset(symbol), to, lastDay);
     }
 
     @Command(
@@ -46,8 +48,9 @@ final class ProposeCommands {
             @Parameters(index = "0", paramLabel = "AMOUNT", description = "such as 500") BigDecimal amount,
             @Parameters(index = "1", paramLabel = "ASSET", description = ASSET) String symbol,
             @Option(names = "--at", required = true, paramLabel = "ADDRESS", description = "the shop") String shop,
+            @Option(names = "--last-day", paramLabel = "DAY", description = LOT) @Nullable String lastDay,
             @Mixin Proposing proposing) {
-        proposing.perform(Operation.redeem(quantity(amount, symbol), shop));
+        proposing.perform(fromLot(Operation.redeem(quantity(amount, symbol), shop), lastDay));
     }
 
     @Command(
@@ -240,6 +243,13 @@ final class ProposeCommands {
                     String guardian,
             @Mixin Proposing proposing) {
         proposing.perform(Operation.appoint(asset(symbol), guardian));
+    }
+
+    static Operation fromLot(Operation spending, @Nullable String lastDay) {
+        if (lastDay == null) {
+            return spending;
+        }
+        return lastDay.equals("never") ? spending.lotForever() : spending.lot(ArgumentTypes.day(lastDay));
     }
 
     static Quantity quantity(BigDecimal amount, String symbol) {

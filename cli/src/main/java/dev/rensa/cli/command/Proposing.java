@@ -47,14 +47,17 @@ public final class Proposing {
     }
 
     /** Takes null or the coin's symbol for coins. */
-    void pay(BigDecimal amount, @Nullable String symbol, String recipient) {
+    void pay(BigDecimal amount, @Nullable String symbol, String recipient, @Nullable String lastDay) {
         JointAccount payer = account.read(session.terminal());
-        propose(
-                payer,
-                order -> symbol == null || symbol.equalsIgnoreCase(payer.coinSymbol())
-                        ? order.pay(Coins.of(amount), recipient, memo)
-                        : order.perform(Operation.transfer(new Quantity(amount, symbol), recipient)
-                                .memo(memo)));
+        if (symbol != null && !symbol.equalsIgnoreCase(payer.coinSymbol())) {
+            Operation transfer =
+                    Operation.transfer(new Quantity(amount, symbol), recipient).memo(memo);
+            propose(payer, order -> order.perform(ProposeCommands.fromLot(transfer, lastDay)));
+        } else if (lastDay == null) {
+            propose(payer, order -> order.pay(Coins.of(amount), recipient, memo));
+        } else {
+            throw CommandFailure.usage("Coins do not expire, so they take no --last-day.");
+        }
     }
 
     void perform(Operation operation) {

@@ -143,15 +143,13 @@ final class HoldWriter {
         }
         JsonObject asset = operations.asset(leg.text("asset"));
         JsonObject definition = asset.object("definition");
-        if (!definition.flag("transferable")) {
-            throw new JointException("not-transferable", definition.text("symbol") + " cannot be transferred.");
-        }
+        OperationWriter.requireTransferable(asset);
         ZoneOffset offset = ZoneOffset.ofTotalSeconds(definition.integer("utcOffsetMinutes") * 60);
         // Days sort as texts, and "never" follows them.
         String least =
                 LocalDate.ofInstant(Instant.ofEpochMilli(deadline), offset).toString();
         String lastDay = request.findText("lastDay")
-                .or(() -> operations.read(account.address(), asset).entrySet().stream()
+                .or(() -> operations.lots(account.address(), asset).entrySet().stream()
                         .filter(lot -> lot.getKey().compareTo(least) >= 0 && lot.getValue() >= leg.number("amount"))
                         .map(Map.Entry::getKey)
                         .findFirst())
@@ -170,13 +168,8 @@ final class HoldWriter {
         if (!leg.has("asset")) {
             return Coins.ofMon(leg.number("amount"));
         }
-        JsonObject asset = operations.asset(leg.text("asset"));
-        if (operations.read(account.address(), asset).getOrDefault(lastDay(leg), 0L) < leg.number("amount")) {
-            throw new JointException(
-                    "insufficient-funds",
-                    "This account has too little " + asset.object("definition").text("symbol")
-                            + " with the expiry date " + lastDay(leg) + ".");
-        }
+        operations.requireLot(
+                account.address(), operations.asset(leg.text("asset")), lastDay(leg), leg.number("amount"));
         return Coins.ZERO;
     }
 

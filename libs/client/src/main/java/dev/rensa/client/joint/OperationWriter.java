@@ -9,9 +9,13 @@ import dev.rensa.client.receipt.ProvenNetwork;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Function;
 
 /**
@@ -45,22 +49,27 @@ final class OperationWriter {
 
     private final Function<HttpCall, JsonObject> node;
     private final JointAccount account;
-    private final boolean checksRights;
+    private final boolean isNext;
     private final List<BodyWriter> operations = new ArrayList<>();
 
     /** The node's views by id, as the earlier operations leave them, in the order of their first use. */
     private final Map<String, JsonObject> assets = new LinkedHashMap<>();
 
-    /** What the earlier operations leave of a holder's asset, by last day. */
-    private final Map<List<String>, Map<String, Long>> lots = new HashMap<>();
+    /** What the earlier operations add to a holder's asset or take from it, by last day. */
+    private final Map<List<String>, Map<String, Long>> changes = new HashMap<>();
 
-    private int defined;
+    /** The ids of the assets that the earlier operations define. The node does not know them. */
+    private final Set<String> defined = new HashSet<>();
 
-    /** Checking the rights spares the signers a proposal that the ledger would refuse. */
-    OperationWriter(Function<HttpCall, JsonObject> node, JointAccount account, boolean checksRights) {
+    /**
+     * Checking rights and funds spares the signers a proposal that the ledger would refuse.
+     *
+     * @param isNext whether the proposal has the next nonce. Otherwise earlier proposals may change rights and funds
+     */
+    OperationWriter(Function<HttpCall, JsonObject> node, JointAccount account, boolean isNext) {
         this.node = node;
         this.account = account;
-        this.checksRights = checksRights;
+        this.isNext = isNext;
     }
 
     void add(JsonObject request) {
@@ -73,22 +82,29 @@ final class OperationWriter {
                 require("issuer", asset);
                 String lastDay = request.findText("lastDay")
                         .orElseThrow(() -> new IllegalArgumentException("an issue needs its last day, or never"));
+                long units = units(request, asset);
                 BodyWriter out = next(kind, asset);
                 if (kind.equals("issue")) {
                     out.address(request.text("recipient"));
+                    change(request.text("recipient"), asset, lastDay, units);
                 } else {
                     // It names no sale.
                     out.address(request.text("holder")).bytes("0".repeat(64));
+                    change(request.text("holder"), asset, lastDay, -units);
                 }
-                out.day(lastDay).u64(units(request, asset)).memo(memo);
+                out.day(lastDay).u64(units).memo(memo);
             }
-            case "transfer", "redeem" ->
+            case "transfer", "redeem" -> {
+                if (kind.equals("transfer")) {
+                    requireTransferable(asset);
+                }
                 take(account.address(), asset, request)
                         .forEach((lastDay, units) -> next(kind, asset)
                                 .address(request.text("recipient"))
                                 .day(lastDay)
                                 .u64(units)
                                 .memo(memo));
+            }
             case "reclaim" -> {
                 require("issuer", asset);
                 take(request.text("holder"), asset, request)
@@ -124,7 +140,7 @@ final class OperationWriter {
     }
 
     Coins definitionFees() {
-        return Coins.of(defined);
+        return Coins.of(defined.size());
     }
 
     BodyWriter next(String kind) {
@@ -149,7 +165,7 @@ final class OperationWriter {
                 .with("definition", request.object("definition").with("creator", account.address()))
                 .with("issuer", account.address());
         String id = ProvenNetwork.tagged("rensa/asset", definition(asset));
-        defined++;
+        defined.add(id);
         assets.put(id, asset.with("id", id));
         return asset;
     }
@@ -178,30 +194,76 @@ final class OperationWriter {
                 .toString();
     }
 
-    /** Units by last day, from the lots that expire first. A request without a quantity takes everything. */
+    /**
+     * Moves an amount, and returns its units by last day. They come from the lot that the request names, or else from
+     * those that expire first. A request without a quantity takes everything.
+     */
     private Map<String, Long> take(String holder, JsonObject asset, JsonObject request) {
-        Map<String, Long> left = lots.computeIfAbsent(List.of(holder, asset.text("id")), key -> read(holder, asset));
+        Map<String, Long> taken;
+        if (request.has("lastDay")) {
+            requireLot(holder, asset, request.text("lastDay"), units(request, asset));
+            taken = Map.of(request.text("lastDay"), units(request, asset));
+        } else {
+            taken = firstLots(holder, asset, request);
+        }
+        taken.forEach((lastDay, units) -> {
+            change(holder, asset, lastDay, -units);
+            if (!request.text("kind").equals("redeem")) {
+                change(request.text("recipient"), asset, lastDay, units);
+            }
+        });
+        return taken;
+    }
+
+    private Map<String, Long> firstLots(String holder, JsonObject asset, JsonObject request) {
+        Map<String, Long> left = lots(holder, asset);
         long held = left.values().stream().mapToLong(Long::longValue).sum();
         long wanted = request.has("quantity") ? units(request, asset) : held;
         if (wanted > held || held == 0) {
             throw new JointException(
                     "insufficient-funds",
-                    holder + " has only " + Quantity.ofUnits(held, decimals(asset), symbol(asset)) + ".");
+                    holder + " has only " + Quantity.ofUnits(held, decimals(asset), symbol(asset)) + "."
+                            + (isNext
+                                    ? ""
+                                    : " To spend what an earlier proposal brings, name the expiry date of that lot."));
         }
         Map<String, Long> taken = new LinkedHashMap<>();
         for (Map.Entry<String, Long> lot : left.entrySet()) {
             long part = Math.min(wanted, lot.getValue());
             if (part > 0) {
                 taken.put(lot.getKey(), part);
-                lot.setValue(lot.getValue() - part);
                 wanted -= part;
             }
         }
         return taken;
     }
 
-    /** A holder's units by last day, in the order of those days. */
-    Map<String, Long> read(String holder, JsonObject asset) {
+    void requireLot(String holder, JsonObject asset, String lastDay, long units) {
+        if (isNext && lots(holder, asset).getOrDefault(lastDay, 0L) < units) {
+            throw new JointException(
+                    "insufficient-funds",
+                    holder + " has too little " + symbol(asset) + " with the expiry date " + lastDay + ".");
+        }
+    }
+
+    private void change(String holder, JsonObject asset, String lastDay, long units) {
+        changes(holder, asset).merge(lastDay, units, Long::sum);
+    }
+
+    private Map<String, Long> changes(String holder, JsonObject asset) {
+        return changes.computeIfAbsent(
+                List.of(holder.toLowerCase(Locale.ROOT), asset.text("id")), key -> new HashMap<>());
+    }
+
+    /** A holder's units by last day after the earlier operations. Days sort as texts, and "never" follows them. */
+    Map<String, Long> lots(String holder, JsonObject asset) {
+        Map<String, Long> left = new TreeMap<>(defined.contains(asset.text("id")) ? Map.of() : read(holder, asset));
+        changes(holder, asset).forEach((lastDay, units) -> left.merge(lastDay, units, Long::sum));
+        left.values().removeIf(units -> units <= 0);
+        return left;
+    }
+
+    private Map<String, Long> read(String holder, JsonObject asset) {
         Map<String, Long> valid = new LinkedHashMap<>();
         String after = null;
         do {
@@ -218,10 +280,12 @@ final class OperationWriter {
     }
 
     static long units(JsonObject request, JsonObject asset) {
+        BigDecimal quantity = new BigDecimal(request.text("quantity"));
+        if (quantity.signum() <= 0) {
+            throw new IllegalArgumentException("the amount must be above 0");
+        }
         try {
-            return new BigDecimal(request.text("quantity"))
-                    .scaleByPowerOfTen(decimals(asset))
-                    .longValueExact();
+            return quantity.scaleByPowerOfTen(decimals(asset)).longValueExact();
         } catch (ArithmeticException e) {
             throw new IllegalArgumentException(
                     request.text("quantity") + " is too large, or has more than the " + decimals(asset)
@@ -230,8 +294,14 @@ final class OperationWriter {
         }
     }
 
+    static void requireTransferable(JsonObject asset) {
+        if (!asset.object("definition").flag("transferable")) {
+            throw new JointException("not-transferable", symbol(asset) + " cannot be transferred.");
+        }
+    }
+
     private void require(String role, JsonObject asset) {
-        if (checksRights && !holds(role, asset)) {
+        if (isNext && !holds(role, asset)) {
             throw new JointException("not-" + role, "This account is not the " + role + " of " + symbol(asset) + ".");
         }
     }

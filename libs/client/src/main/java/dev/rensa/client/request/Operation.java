@@ -121,6 +121,19 @@ public record Operation(JsonObject json) {
         return with("memo", memo);
     }
 
+    /**
+     * For a transfer, redemption or reclaim that a joint account proposes: spends only the lot with this expiry date. A
+     * proposal with a later nonce can name a lot that an earlier proposal issues. A wallet service refuses it.
+     */
+    public Operation lot(LocalDate lastDay) {
+        return with("lastDay", lastDay.toString());
+    }
+
+    /** The same for the lot that never expires. */
+    public Operation lotForever() {
+        return with("lastDay", "never");
+    }
+
     /** For a refund: who gets the amount instead of the payer, for example after a lost key. */
     public Operation recipient(String address) {
         return with("recipient", address);

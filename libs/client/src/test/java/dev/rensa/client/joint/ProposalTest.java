@@ -84,10 +84,6 @@ class ProposalTest {
         AssetDefinition definition = new AssetDefinition(
                 own, "PT", "Points", 2, -300, 900_000, Set.of(AssetFlag.TRANSFERABLE, AssetFlag.CONTROLLABLE));
         AssetId id = definition.id();
-        String lots =
-                "{'lots':[{'lastDay':'2020-01-01','amount':7,'expired':true},{'lastDay':'2030-03-31','amount':100},{'amount':500}]}";
-        treasury.on("GET /accounts/" + account.address() + "/lots", lots);
-        treasury.on("GET /accounts/" + payee + "/lots", lots);
 
         Proposal proposal = treasury.propose()
                 .perform(
@@ -97,29 +93,33 @@ class ProposalTest {
                                 .cap("9000")
                                 .controllable()),
                         Operation.issue(Quantity.of(3, "PT"), payee, DAY).memo("m"),
+                        Operation.issueForever(Quantity.of(5, "PT"), account.address()),
+                        Operation.issue(Quantity.of(1, "PT"), account.address(), DAY),
                         Operation.transfer(Quantity.of("1.5", "PT"), payee),
                         Operation.redeem(Quantity.of(1, "PT"), payee),
                         Operation.admit("PT", payee),
                         Operation.freeze("PT", payee),
                         Operation.unfreeze("PT", payee),
                         Operation.reclaimAll("PT", payee, account.address()),
-                        Operation.revokeForever(Quantity.of(2, "PT"), payee),
+                        Operation.revokeForever(Quantity.of(2, "PT"), account.address()),
                         Operation.appoint("PT", payee),
                         Operation.handOver("PT", payee));
 
-        assertThat(((AssetTransaction) decode(signed(proposal, 0, 1))).operations())
+        assertThat(operations(proposal))
                 .containsExactly(
                         new AssetOperation.Define(definition, ""),
                         new AssetOperation.Issue(id, other, Day.of(DAY), 300, "m"),
+                        new AssetOperation.Issue(id, own, Day.NEVER, 500, ""),
+                        new AssetOperation.Issue(id, own, Day.of(DAY), 100, ""),
                         new AssetOperation.Send(id, other, Day.of(DAY), 100, ""),
                         new AssetOperation.Send(id, other, Day.NEVER, 50, ""),
                         new AssetOperation.Redeem(id, other, Day.NEVER, 100, ""),
                         new AssetOperation.SetStanding(OperationKind.ADMIT, id, other, ""),
                         new AssetOperation.SetStanding(OperationKind.FREEZE, id, other, ""),
                         new AssetOperation.SetStanding(OperationKind.UNFREEZE, id, other, ""),
-                        new AssetOperation.Reclaim(id, other, own, Day.of(DAY), 100, ""),
-                        new AssetOperation.Reclaim(id, other, own, Day.NEVER, 500, ""),
-                        new AssetOperation.Revoke(id, other, TransactionId.ZERO, Day.NEVER, 200, ""),
+                        new AssetOperation.Reclaim(id, other, own, Day.of(DAY), 400, ""),
+                        new AssetOperation.Reclaim(id, other, own, Day.NEVER, 50, ""),
+                        new AssetOperation.Revoke(id, own, TransactionId.ZERO, Day.NEVER, 200, ""),
                         new AssetOperation.Appoint(id, other, ""),
                         new AssetOperation.HandOver(id, other, ""));
         assertThat(proposal.describe())
@@ -128,15 +128,43 @@ class ProposalTest {
                         "ISSUE       3 PT",
                         "  last day  2030-03-31",
                         "PAY         0.5 PT",
-                        "RECLAIM     5 PT",
+                        "RECLAIM     4 PT",
                         "  from      " + payee,
                         "  to        " + account.address() + " (this account)",
                         "HAND OVER   PT; its present issuer loses all rights",
-                        "IN ALL      13 operations; read each of them");
+                        "IN ALL      15 operations; read each of them");
 
         // Two decimals become four, so that 3 PT would read as 0.03.
         String changed = proposal.toJson().replaceFirst("(\"definitions\":\\[\"\\w+506f696e7473)02", "$104");
         assertThat(code(() -> Proposal.parse(account, changed))).isEqualTo("invalid-proposal");
+    }
+
+    @Test
+    void shouldSpendTheValidLotsOfTheLedgerAndALotOfAnEarlierProposal() {
+        AssetId id = pointsAtTheNode(true);
+        Operation later = Operation.transfer(Quantity.of(700, "PT"), payee).lot(DAY.plusDays(1));
+
+        assertThat(operations(treasury.propose().perform(Operation.transfer(Quantity.of(150, "PT"), payee))))
+                .containsExactly(
+                        new AssetOperation.Send(id, other, Day.of(DAY), 100, ""),
+                        new AssetOperation.Send(id, other, Day.NEVER, 50, ""));
+        assertThat(code(() -> treasury.propose().perform(later))).isEqualTo("insufficient-funds");
+        assertThat(operations(treasury.propose().nonce(1).perform(later)))
+                .containsExactly(new AssetOperation.Send(id, other, Day.of(DAY.plusDays(1)), 700, ""));
+    }
+
+    @Test
+    void shouldRefuseATransferThatTheLedgerWouldRefuse() {
+        pointsAtTheNode(true);
+        assertThatThrownBy(() -> treasury.propose()
+                        .perform(
+                                Operation.redeem(Quantity.of(1, "PT"), payee),
+                                Operation.transfer(Quantity.of(0, "PT"), payee)))
+                .hasMessage("the amount must be above 0");
+
+        pointsAtTheNode(false);
+        assertThat(code(() -> treasury.propose().perform(Operation.transfer(Quantity.of(1, "PT"), payee))))
+                .isEqualTo("not-transferable");
     }
 
     @Test
@@ -271,6 +299,24 @@ class ProposalTest {
 
         assertThat(ledger.submit(signed(payment, 0, 1), Patience.BOUND).outcome())
                 .isEqualTo(Submission.Outcome.NOT_FINAL);
+    }
+
+    /** The account has 600 valid units of an asset that another account issues. */
+    private AssetId pointsAtTheNode(boolean isTransferable) {
+        AssetId id = new AssetDefinition(
+                        other, "PT", "Points", 0, 0, 0, isTransferable ? Set.of(AssetFlag.TRANSFERABLE) : Set.of())
+                .id();
+        treasury.on("GET /assets/PT", """
+            {'id':'%s','issuer':'%s','definition':{'creator':'%2$s','symbol':'PT','name':'Points','decimals':0,
+            'utcOffsetMinutes':0,'transferable':%b}}""".formatted(id.toHex(), payee, isTransferable));
+        treasury.on("GET /accounts/" + account.address() + "/lots", """
+            {'lots':[{'lastDay':'2020-01-01','amount':7,'expired':true},{'lastDay':'2030-03-31','amount':100},
+            {'amount':500}]}""");
+        return id;
+    }
+
+    private static List<AssetOperation> operations(Proposal proposal) {
+        return ((AssetTransaction) decode(signed(proposal, 0, 1))).operations();
     }
 
     private static Transaction decode(Proposal proposal) {
