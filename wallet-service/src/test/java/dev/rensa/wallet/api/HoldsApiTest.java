@@ -114,7 +114,7 @@ class HoldsApiTest {
     @Test
     void shouldRefuseBadHoldsAndMoveNothing() {
         String asset = "'asset':'" + points + "',";
-        long nonce = get("/wallets/" + cafe).getLong("accounts[0].nextNonce");
+        List<String> before = transfersOf(cafe);
         Map<String, String> codes = Map.ofEntries(
                 Map.entry("'coins':'1'", "malformed-request"),
                 Map.entry("'coins':'1','seconds':0", "deadline-passed"),
@@ -141,7 +141,7 @@ class HoldsApiTest {
                 post(cafe, "", "k", "'recipient':'" + address(cafe) + "','coins':'1','seconds':60"),
                 400,
                 "invalid-hold");
-        assertThat(get("/wallets/" + cafe).getLong("accounts[0].nextNonce")).isEqualTo(nonce);
+        assertThat(transfersOf(cafe)).isEqualTo(before);
     }
 
     @Test
@@ -187,6 +187,10 @@ class HoldsApiTest {
 
     private ValidatableResponse request(String fields) {
         return post(cafe, "", UUID.randomUUID().toString(), "'recipient':'" + address(hotel) + "'," + fields);
+    }
+
+    private static List<String> transfersOf(String wallet) {
+        return get("/wallets/" + wallet + "/transfers?asset=all").getList("transfers.id");
     }
 
     private String place(String fields) {
