@@ -200,15 +200,6 @@ class OutputTest {
         assertThat(run.status() == 0).as(name).isEqualTo(valid);
     }
 
-    @Test
-    void shouldCallTheProofOfAStatementAProof() {
-        ByteArrayOutputStream out = new ByteArrayOutputStream();
-
-        assertThat(CliRun.of(verify("statement"), Map.of(), "", out).status()).isZero();
-
-        assertThat(out.toString(StandardCharsets.UTF_8)).startsWith("The proof is valid. This statement is final");
-    }
-
     @ParameterizedTest
     @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
     void shouldVerifyASavedFileWithTheGenesisOfTheCheckout(String charset) throws IOException {
@@ -228,17 +219,15 @@ class OutputTest {
 
     @ParameterizedTest
     @CsvSource({
-        "true, statement, 0, (?s)The proof is valid. This statement is final:\\n  network      .* signed\\n.*",
-        "false, payment, 0, (?s)The receipt is valid. This is final in block .*  epoch .* signed\\n.*",
-        "true, copy-payment, 1, The receipt is invalid: it belongs to another network.*\\n",
-        "false, copy-payment, 1, ''",
-        "true, missing, 1, ''",
-        "false, missing, 2, ''"
+        "statement, 0, (?s)The proof is valid. This statement is final:\\n  network      .* signed\\n.*",
+        "payment, 0, (?s)The receipt is valid. This transaction is final:.*  epoch .* signed\\n.*",
+        "copy-payment, 1, The receipt is invalid: it belongs to another network.*\\n",
+        "missing, 1, ''"
     })
-    void shouldKeepTheVerdictsThatScriptsRead(boolean inCheckout, String sample, int status, String output) {
+    void shouldKeepTheVerdictsThatScriptsRead(String sample, int status, String output) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
 
-        CliRun run = CliRun.of(verify(sample), inCheckout ? checkout() : Map.of(), "", out);
+        CliRun run = CliRun.of(verify(sample), Map.of(), "", out);
 
         assertThat(run.status()).isEqualTo(status);
         assertThat(out.toString(StandardCharsets.UTF_8)).matches(output);

@@ -108,13 +108,19 @@ class PartnerCommandsTest {
 
         assertThat(wallet.sent).isEmpty();
         assertThat(verify(sums, sale)).isEqualTo(new CliRun(0, ""));
-        assertThat(verify(sums).err()).contains("do not add up");
-        assertThat(verify(sums.replace(shop, "rns1pother"), sale).err()).contains("do not add up");
-        assertThat(verify(sums.replace("POINT", "GOLD"), sale).err()).contains("do not add up");
-        assertThat(verify(sums.replace("\"120", "\"240"), sale, sale).err()).contains("twice");
-        assertThat(verify(sums.replace("2026-02", "2026-03"), sale).err()).contains("outside its period");
+        assertThat(refusalOf(sums)).contains("do not add up");
+        assertThat(refusalOf(sums.replace(shop, "rns1pother"), sale)).contains("do not add up");
+        assertThat(refusalOf(sums.replace("POINT", "GOLD"), sale)).contains("do not add up");
+        assertThat(refusalOf(sums.replace("\"120", "\"240"), sale, sale)).contains("twice");
+        assertThat(refusalOf(sums.replace("2026-02", "2026-03"), sale)).contains("outside its period");
         String foreign = Files.readString(VECTORS.resolve("copy-payment.json"));
-        assertThat(verify(sums, JsonObject.parse(foreign).toJson()).err()).contains("another network");
+        assertThat(refusalOf(sums, JsonObject.parse(foreign).toJson())).contains("another network");
+    }
+
+    private String refusalOf(String... lines) throws IOException {
+        out.reset();
+        assertThat(verify(lines).status()).isOne();
+        return written();
     }
 
     private CliRun verify(String... lines) throws IOException {

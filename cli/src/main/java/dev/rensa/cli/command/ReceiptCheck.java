@@ -7,14 +7,10 @@ import dev.rensa.cli.terminal.Display;
 import dev.rensa.cli.terminal.ExitStatus;
 import dev.rensa.cli.terminal.ExportKind;
 import dev.rensa.cli.terminal.Terminal;
-import dev.rensa.cli.terminal.TextTable;
 import dev.rensa.cli.terminal.UserFiles;
 import dev.rensa.client.receipt.ProvenPayment;
 import dev.rensa.client.receipt.ReceiptVerifier;
 import dev.rensa.client.receipt.UnprovenReceiptException;
-import dev.rensa.client.view.HoldAmount;
-import dev.rensa.client.view.HoldDetails;
-import dev.rensa.client.view.OperationDetails;
 import dev.rensa.protocol.genesis.GenesisDocument;
 import dev.rensa.protocol.receipt.InvalidReceiptException;
 import dev.rensa.protocol.receipt.Receipt;
@@ -27,9 +23,6 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Verifies one receipt with the library, which needs no native code.
- *
- * <p>Scripts read the lines and exit statuses of {@code ./rensa verify} and of a copied command line, and these differ.
- * So a checkout writes what the node's command {@code receipt} writes, and a copy begins with a summary.
  *
  * @param anchor the value of {@code --trust}
  * @param restores the values of {@code --restored}
@@ -54,14 +47,10 @@ record ReceiptCheck(@Nullable String anchor, List<String> restores, Terminal ter
         } catch (InvalidReceiptException e) {
             throw invalid(String.valueOf(e.getMessage()));
         } catch (CommandFailure e) {
-            throw unusable(e.code(), String.valueOf(e.getMessage()));
+            throw CommandFailure.refused(e.code(), String.valueOf(e.getMessage()));
         } catch (IllegalArgumentException e) {
-            throw unusable("usage", Display.sentence(String.valueOf(e.getMessage())));
+            throw CommandFailure.refused("usage", Display.sentence(String.valueOf(e.getMessage())));
         }
-    }
-
-    private CommandFailure unusable(String code, String message) {
-        return new CommandFailure(isInCheckout() ? ExitStatus.REFUSED : ExitStatus.USAGE, code, message);
     }
 
     private ReceiptVerifier verifier(String genesis) {
@@ -76,7 +65,7 @@ record ReceiptCheck(@Nullable String anchor, List<String> restores, Terminal ter
         try {
             ShopProof.verify(file, verifier(genesis)::verify, terminal);
         } catch (IOException e) {
-            throw unusable("file", file + " cannot be read: " + e.getMessage() + ".");
+            throw CommandFailure.refused("file", file + " cannot be read: " + e.getMessage() + ".");
         }
         if (anchor == null) {
             terminal.say(FORMER_VALIDATORS);
@@ -95,21 +84,14 @@ record ReceiptCheck(@Nullable String anchor, List<String> restores, Terminal ter
         if (terminal.wantsJson()) {
             text.restoreWarning(restoredHeight).ifPresent(terminal::note);
             terminal.result(proven.json());
-        } else if (isInCheckout()) {
-            text.lines(anchor != null, restoredHeight).forEach(terminal::say);
         } else {
-            summarise(proven);
-            text.signers().forEach(terminal::say);
-            text.restoreWarning(restoredHeight).ifPresent(terminal::say);
-            if (anchor == null) {
-                terminal.say(FORMER_VALIDATORS);
-            }
+            text.lines(anchor != null, restoredHeight).forEach(terminal::say);
         }
     }
 
     private CommandFailure invalid(String reason) {
         String message = "The receipt is not valid: " + reason + ".";
-        if (isInCheckout() && !terminal.wantsJson()) {
+        if (!terminal.wantsJson()) {
             terminal.say("The receipt is invalid: " + reason + ".");
             message = "Do not accept it as a proof.";
         }
@@ -124,62 +106,6 @@ record ReceiptCheck(@Nullable String anchor, List<String> restores, Terminal ter
                         + terminal.command("verify FILE --genesis genesis.json") + "."));
         terminal.note("Verifying with the genesis of this machine's network, " + genesis + ".");
         return genesis;
-    }
-
-    private boolean isInCheckout() {
-        return terminal.script().isPresent();
-    }
-
-    private void summarise(ProvenPayment proven) {
-        TextTable table = new TextTable().row("from", proven.sender());
-        proven.recipient()
-                .ifPresent(
-                        to -> table.row("coins", Display.number(proven.coins().value()) + " to " + to)
-                                .row("memo", proven.memo()));
-        for (OperationDetails operation : proven.operations()) {
-            if (operation.hold().isPresent()) {
-                addHold(operation, operation.hold().get(), table);
-                continue;
-            }
-            table.row(
-                    operation.kind(),
-                    operation.quantity().map(Display::amount).orElse(operation.symbol())
-                            + operation.holder().map(holder -> " of " + holder).orElse("")
-                            + operation.recipient().map(to -> " to " + to).orElse(""),
-                    operation.memo());
-        }
-        String verdict = proven.statements().isEmpty()
-                ? "The receipt is valid. This is"
-                : "The proof is valid. This statement is";
-        terminal.say(verdict + " final in block " + proven.height() + " of " + proven.time() + ":");
-        terminal.say(table.row("transaction", proven.transactionId()));
-        for (ProvenPayment.Period period : proven.statements()) {
-            terminal.say(period.issued().asset() + " from " + period.first() + " to " + period.last());
-            terminal.say(StatementCommand.figures(period.opening(), period.closing()));
-            terminal.say("This proves the figures of the ledger. It does not prove that money backs them.");
-        }
-    }
-
-    private static void addHold(OperationDetails operation, HoldDetails hold, TextTable table) {
-        String what = switch (operation.kind()) {
-            case "hold" -> dated(hold.held()) + " reserved for " + hold.payee() + ", not paid";
-            case "take" -> dated(operation.taken().orElseThrow()) + " from " + hold.payer() + " to " + hold.payee();
-            default -> dated(hold.held()) + " back to " + hold.payer();
-        };
-        table.row(operation.kind(), what, hold.memo());
-        hold.price().ifPresent(price -> {
-            if (operation.kind().equals("hold")) {
-                table.row("asks", dated(price));
-            } else if (operation.kind().equals("take")) {
-                table.row("price", dated(price) + " from " + hold.payee() + " to " + hold.payer());
-            }
-        });
-        table.row("deadline", HoldText.deadline(hold)).row("hold id", hold.id());
-    }
-
-    private static String dated(HoldAmount amount) {
-        return amount
-                + amount.lastDay().map(day -> " (valid until " + day + ")").orElse("");
     }
 
     private String text(Path file) {

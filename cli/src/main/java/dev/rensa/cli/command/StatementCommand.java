@@ -208,7 +208,7 @@ public final class StatementCommand {
         return quantity.value().signum() != 0;
     }
 
-    static TextTable figures(Totals opening, Totals closing) {
+    private static TextTable figures(Totals opening, Totals closing) {
         return new TextTable(1)
                 .row(
                         "outstanding at the start",

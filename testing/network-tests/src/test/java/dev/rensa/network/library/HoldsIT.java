@@ -181,8 +181,9 @@ class HoldsIT {
                 folder.resolve("receipt.json"), rensa.payments().receipt(take.id()));
         assertThat(run(0, "verify " + receipt + " --genesis " + genesis))
                 .contains(
-                        "take 2 coins from " + cafe.address() + " to " + airline.address(),
-                        "price " + price + " from " + airline.address() + " to " + cafe.address());
+                        "take 2 RNS from " + cafe.address() + " to " + airline.address(),
+                        "price 500 %s (last day %s) from ".formatted(mile, lastDay) + airline.address() + " to "
+                                + cafe.address());
     }
 
     private void defineMiles(RensaWallet airline) {
