@@ -138,23 +138,6 @@ public class ChainResource {
     }
 
     @GET
-    @Path("address/{address}/txs")
-    @Operation(summary = "The 25 newest mined transactions of an account, newest first")
-    public List<TransactionInfo> listTransactions(
-            @PathParam("address") @Schema(pattern = TextFormats.ADDRESS) String address) {
-        return chain.transactionsOf(address, null);
-    }
-
-    @GET
-    @Path("address/{address}/txs/chain/{last}")
-    @Operation(summary = "The next 25 mined transactions of an account")
-    public List<TransactionInfo> listOlderTransactions(
-            @PathParam("address") @Schema(pattern = TextFormats.ADDRESS) String address,
-            @PathParam("last") @HexHash TransactionId last) {
-        return chain.transactionsOf(address, last);
-    }
-
-    @GET
     @Path("address/{address}/balances")
     @Operation(summary = "The balance history of an account, over its 5,000 newest transactions and rewards")
     public BalancesInfo getBalances(

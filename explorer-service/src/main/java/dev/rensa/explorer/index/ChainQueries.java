@@ -139,15 +139,10 @@ public final class ChainQueries {
         return database.first("SELECT * FROM account WHERE key = ?", Rows::account, key.toBytes());
     }
 
-    /**
-     * Transactions that an account sent or received, newest first.
-     *
-     * @param after the last one of the previous page, absent for the first page
-     */
-    public List<IndexedTransaction> transactionsOf(PublicKey key, @Nullable IndexedTransaction after, int limit) {
-        long below = after == null ? Long.MAX_VALUE : Place.of(after.height(), after.position());
+    /** The newest transactions that an account sent or received, newest first. */
+    public List<IndexedTransaction> transactionsOf(PublicKey key, int limit) {
         return database.snapshot(
-                sql -> new EntryQuery(database.dialect(), key, EntryFilter.COINS).newest(sql, below, limit));
+                sql -> new EntryQuery(database.dialect(), key, EntryFilter.COINS).newest(sql, Long.MAX_VALUE, limit));
     }
 
     /** Who mined the blocks from a height on, most blocks first; block 0 has no miner. */

@@ -71,14 +71,14 @@ class ChainIndexerTest {
         assertThat(bob.balance()).isEqualTo(500 - 10);
         assertThat(bob.receivedCount()).isEqualTo(2);
         assertThat(miner.balance()).isEqualTo(Amount.ofCoins(5).mon() + 30);
-        assertThat(queries.transactionsOf(BOB.publicKey(), null, 10).stream()
+        assertThat(queries.transactionsOf(BOB.publicKey(), 10).stream()
                         .map(mined -> ((CoinTransaction) mined.transaction()).memo()))
                 .containsExactly("to myself", "first");
         assertThat(queries.cursor().orElseThrow().work()).isEqualTo(TRUNK.work());
     }
 
     @Test
-    void shouldPageThroughAHistoryWithoutGapOrDouble() {
+    void shouldListTheNewestTransactionsOfAnAccount() {
         TestChain chain = TestChain.start();
         for (int nonce = 0; nonce < 10; nonce += 2) {
             chain = chain.with(
@@ -88,13 +88,9 @@ class ChainIndexerTest {
         indexAll(new FakeNode(1, chain), database);
         ChainQueries queries = database.queries();
 
-        var first = queries.transactionsOf(BOB.publicKey(), null, 3);
-        var second = queries.transactionsOf(BOB.publicKey(), first.getLast(), 3);
-        var rest = queries.transactionsOf(BOB.publicKey(), second.getLast(), 10);
-
-        assertThat(first.stream().map(ChainIndexerTest::nonce)).containsExactly(9L, 8L, 7L);
-        assertThat(second.stream().map(ChainIndexerTest::nonce)).containsExactly(6L, 5L, 4L);
-        assertThat(rest.stream().map(ChainIndexerTest::nonce)).containsExactly(3L, 2L, 1L, 0L);
+        assertThat(queries.transactionsOf(BOB.publicKey(), 3))
+                .map(ChainIndexerTest::nonce)
+                .containsExactly(9L, 8L, 7L);
     }
 
     @Test

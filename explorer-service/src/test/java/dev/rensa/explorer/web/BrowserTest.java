@@ -305,7 +305,9 @@ class BrowserTest extends BrowserStories {
     }
 
     private List<String> paths() {
-        String mined = get("/api/address/" + address(ALICE) + "/txs").jsonPath().getString("[0].id");
+        String mined = get("/api/address/" + address(ALICE) + "/history")
+                .jsonPath()
+                .getString("entries.find { it.transaction }.transaction.id");
         return List.of(
                 "/",
                 "/tree",

@@ -11,7 +11,6 @@ import dev.rensa.explorer.index.IndexCursor;
 import dev.rensa.explorer.index.IndexProgress;
 import dev.rensa.explorer.index.IndexedAccount;
 import dev.rensa.explorer.index.IndexedBlock;
-import dev.rensa.explorer.index.IndexedTransaction;
 import dev.rensa.explorer.tree.TreeBlock;
 import dev.rensa.explorer.tree.TreeTracker;
 import dev.rensa.protocol.address.Address;
@@ -25,7 +24,6 @@ import jakarta.enterprise.context.ApplicationScoped;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Reads blocks, transactions and accounts for the API and the pages. Invalid input, and unknown or unavailable data,
@@ -223,31 +221,6 @@ public class ChainReader {
         PublicKey key = Inputs.account(address, cursor.genesis().addressPrefix());
         return new ChainViews(cursor, queries)
                 .account(queries.account(key).orElseGet(() -> IndexedAccount.untouched(key)));
-    }
-
-    /**
-     * A page of an account's mined transactions, newest first.
-     *
-     * @param lastSeen id of the last one of the previous page, absent for the first page
-     */
-    public List<TransactionInfo> transactionsOf(String address, @Nullable TransactionId lastSeen) {
-        IndexCursor cursor = cursor();
-        PublicKey key = Inputs.account(address, cursor.genesis().addressPrefix());
-        IndexedTransaction after = lastSeen == null ? null : lastOf(key, lastSeen);
-        ChainViews views = new ChainViews(cursor, queries);
-        return queries.transactionsOf(key, after, TRANSACTIONS_PAGE).stream()
-                .map(views::transaction)
-                .toList();
-    }
-
-    private IndexedTransaction lastOf(PublicKey key, TransactionId id) {
-        return queries.transaction(id)
-                .filter(transaction -> transaction.concerns(key))
-                .orElseThrow(() -> new ProblemException(
-                        ExplorerProblem.UNKNOWN_TRANSACTION,
-                        "Transaction " + id
-                                + ", the page cursor, is not in this account's history; a reorganisation may have undone "
-                                + "it. Begin at the first page."));
     }
 
     /** The text of an address of this network, checked. */

@@ -128,7 +128,7 @@ public class TraceReader {
     }
 
     private Optional<String> minedInsteadOf(Transaction lost) {
-        return queries.transactionsOf(lost.sender(), null, MAX_COMPARED).stream()
+        return queries.transactionsOf(lost.sender(), MAX_COMPARED).stream()
                 .map(IndexedTransaction::transaction)
                 .filter(mined -> mined.sender().equals(lost.sender()) && mined.nonce() == lost.nonce())
                 .map(mined -> mined.id().toHex())

@@ -11,6 +11,7 @@ import static dev.rensa.explorer.fixture.TestNetwork.BOB;
 import static dev.rensa.explorer.fixture.TestNetwork.address;
 import static io.restassured.RestAssured.get;
 import static io.restassured.RestAssured.given;
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.equalTo;
 import static org.hamcrest.Matchers.everyItem;
@@ -173,13 +174,14 @@ class ExplorerApiTest {
                 .body("sentCount", is(1 + MANY))
                 .body("allocated", is(Amount.ofCoins(1_000).mon()))
                 .body("height", is(30));
-        get(alice + "/txs").then().statusCode(200).body("", hasSize(25)).body("[0].nonce", is(MANY));
-        String last = get(alice + "/txs").jsonPath().getString("[24].id");
-        get(alice + "/txs/chain/" + last)
+        var newest = get(alice + "/history").jsonPath();
+        assertThat(newest.getList("entries")).hasSize(25);
+        assertThat(newest.getInt("entries[0].transaction.nonce")).isEqualTo(MANY);
+        get(alice + "/history?after=" + newest.getString("next"))
                 .then()
                 .statusCode(200)
-                .body("", hasSize(MANY + 1 - 25))
-                .body("[0].nonce", is(MANY - 25));
+                .body("entries.findAll { it.transaction }", hasSize(MANY + 1 - 25))
+                .body("entries[0].transaction.nonce", is(MANY - 25));
     }
 
     @Test
@@ -187,7 +189,7 @@ class ExplorerApiTest {
         String nobody = "/api/address/" + address(TestNetwork.key(77));
 
         get(nobody).then().statusCode(200).body("balance", is(0)).body("transactionCount", is(0));
-        get(nobody + "/txs").then().statusCode(200).body("", hasSize(0));
+        get(nobody + "/history").then().statusCode(200).body("entries", hasSize(0));
     }
 
     @Test
@@ -276,8 +278,6 @@ class ExplorerApiTest {
                     /api/tx/zz                                  | 400 | invalid-hash       | 64 hexadecimal digits
                     /api/tx/UNKNOWN                             | 404 | unknown-transaction | mempool
                     /api/address/rns1pnonsense                  | 400 | invalid-address    | address
-                    /api/address/ALICE/txs/chain/zz             | 400 | invalid-hash       | 64 hexadecimal digits
-                    /api/address/ALICE/txs/chain/UNKNOWN        | 404 | unknown-transaction | first page
                     /api/address/ALICE/history?after=x          | 400 | invalid-height     | whole number
                     /api/address/ALICE/balances?points=1        | 400 | out-of-range       | from 2 to 1000
                     /api/replay?limit=0                         | 400 | out-of-range       | from 1 to 2000
@@ -345,7 +345,7 @@ class ExplorerApiTest {
         get("/q/openapi")
                 .then()
                 .statusCode(200)
-                .body(containsString("/api/address/{address}/txs/chain/{last}"))
+                .body(containsString("/api/address/{address}/history"))
                 .body(not(containsString("/mining/start")));
     }
 

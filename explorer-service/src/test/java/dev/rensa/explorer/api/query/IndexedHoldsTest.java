@@ -232,11 +232,9 @@ class IndexedHoldsTest {
         HoldTerms first = terms(leg("RNS", 300), Leg.NONE, FAR);
         HoldTerms second = terms(leg("RNS", 20), Leg.NONE, FAR);
         append(signed(ALICE, new Place(first), new Place(second)));
-        Transaction end = signed(CAROL, new Take(first, 240), new Release(second));
-        append(end);
+        append(signed(CAROL, new Take(first, 240), new Release(second)));
 
         assertThat(heights(CAROL, null, null, null)).containsExactly(4L, 1L);
-        assertThat(reader.transactionsOf(address(ALICE), end.id())).hasSize(3);
         assertThat(reader.account(address(ALICE)))
                 .extracting("receivedCount", "received")
                 .containsExactly(1L, BigInteger.valueOf(80));

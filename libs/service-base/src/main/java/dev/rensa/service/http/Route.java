@@ -27,7 +27,7 @@ public record Route(
         boolean readsKey) {
 
     /** The explorer has the lists of Esplora, whose cursors are part of the path. */
-    private static final Pattern PAGED_BY_PATH = Pattern.compile("/api/(blocks|.*/txs)(/chain|/mempool)?(/\\{\\w+})?");
+    private static final Pattern PAGED_BY_PATH = Pattern.compile("/api/(blocks|.*/txs)(/mempool)?(/\\{\\w+})?");
 
     /** A query parameter with its Java type, and its annotations. */
     public record Parameter(Class<?> type, List<Annotation> annotations) {}
