@@ -36,7 +36,7 @@ class PolicyWiring {
     @Produces
     @Singleton
     Deadlines deadlines(WalletConfig settings, Clock clock) {
-        return new Deadlines(settings.validFor(), settings.validBlocks().orElse(null), clock);
+        return new Deadlines(settings.validFor(), settings.validBlocks().orElse(Deadlines.DEFAULT_BLOCKS), clock);
     }
 
     @Produces

@@ -74,9 +74,8 @@ public interface WalletConfig {
     int confirmations();
 
     /**
-     * Default deadline of a transfer of coins, in blocks from now. Without it, a network that mines has 1,000. On a
-     * quorum network it replaces {@code rensa.wallet.valid-for} for coins. Avoid it there, because 1,000 blocks can pass
-     * in ten seconds.
+     * Default deadline of a transfer of coins on a network that mines, in blocks from now. The default is 1,000. With
+     * this setting the wallet refuses a quorum network, where {@code rensa.wallet.valid-for} sets the deadline.
      */
     Optional<Integer> validBlocks();
 
@@ -158,29 +157,6 @@ public interface WalletConfig {
         /** Delays after each failed attempt, at most 30. The delivery fails permanently after the last one. */
         @WithDefault("5s,1m,5m,30m,2h,5h,10h,14h,20h,24h")
         List<Duration> retries();
-    }
-
-    /**
-     * Whether the points that the sales of one block earn may share a transaction. The database remembers the value. It
-     * is true for a new database, and false for one that release 0.4 has used.
-     */
-    Optional<String> sharedEarnings();
-
-    Packing packing();
-
-    /** The wallet no longer packs old payments. These settings stay valid, so that existing configurations still start. */
-    interface Packing {
-
-        /** Has no effect, because each payment is stored in its compact form at once. */
-        Optional<String> enabled();
-
-        /** Has no effect. */
-        @WithDefault("1h")
-        Duration after();
-
-        /** Has no effect. */
-        @WithDefault("1h")
-        Duration maxDelay();
     }
 
     Faucet faucet();

@@ -16,6 +16,8 @@ public final class WalletConfigChecks implements SmallRyeConfigBuilderCustomizer
     @Override
     public void configBuilder(SmallRyeConfigBuilder builder) {
         builder.withValidator(SettingChecks.of(WalletConfig.class, WalletConfigChecks::check));
+        // Otherwise Quarkus would refuse them first, without naming the upgrade step.
+        RemovedSettings.REASONS.keySet().forEach(builder::withMappingIgnore);
         // Further issuers do not inherit this setting from application.properties.
         builder.withDefaultValue("quarkus.oidc.*.roles.role-claim-path", "groups");
     }
@@ -40,16 +42,10 @@ public final class WalletConfigChecks implements SmallRyeConfigBuilderCustomizer
                 "must have at most " + Retries.MAX_WAITS + " durations");
         checks.require("webhooks.retries", retries.stream().noneMatch(Duration::isNegative), "must not be negative");
 
-        config.sharedEarnings().ifPresent(value -> requireBoolean(checks, "shared-earnings", value));
-
         checks.atLeast("faucet.max-amount", config.faucet().maxAmount(), 1);
         checks.atLeast("faucet.recipient-per-day", config.faucet().recipientPerDay(), 1);
         checks.atLeast("faucet.client-per-hour", config.faucet().clientPerHour(), 1);
         checks.atLeast("access.requests-per-second", config.access().requestsPerSecond(), 1);
         checks.atLeast("access.unknown-per-second", config.access().unknownPerSecond(), 1);
-    }
-
-    private static void requireBoolean(SettingChecks checks, String name, String value) {
-        checks.require(name, value.matches("(?i)true|false"), "must be true or false");
     }
 }

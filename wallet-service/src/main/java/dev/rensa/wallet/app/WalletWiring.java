@@ -25,7 +25,6 @@ import dev.rensa.wallet.node.Nodes;
 import dev.rensa.wallet.node.NodesPolicy;
 import dev.rensa.wallet.node.OwnNodes;
 import dev.rensa.wallet.node.ProvenNode;
-import dev.rensa.wallet.shop.store.JdbcEarningStore;
 import dev.rensa.wallet.shop.store.ShopBacklog;
 import dev.rensa.wallet.shop.store.ShopRows;
 import dev.rensa.wallet.store.DueTimes;
@@ -130,12 +129,12 @@ class WalletWiring {
                     postgresql.get(),
                     schema -> WalletDatabase.migrate(schema, "rensa.wallet.postgresql.url to an empty database"));
             var source = PoolerCheck.install(postgresql.get());
-            return open(source, source);
+            return new WalletDatabase(source, source, new ShopRows());
         }
         directory.lock();
         Storage.sortIn(directory.path(), sqlite);
         WalletDatabase.migrate(sqliteSchema, "rensa.wallet.data-dir to a fresh directory", directory.freeBytes());
-        return open(sqlite, sqliteWriter);
+        return new WalletDatabase(sqlite, sqliteWriter, new ShopRows());
     }
 
     /** Neither locks nor migrates, because the wallet may be running. */
@@ -157,12 +156,6 @@ class WalletWiring {
                     EarlierDatabase.backupAdvice(schema.getConfiguration().getDataSource(), copy));
         }
         return new WalletDatabase(schema.getConfiguration().getDataSource());
-    }
-
-    private WalletDatabase open(AgroalDataSource source, AgroalDataSource writeSource) {
-        WalletDatabase database = new WalletDatabase(source, writeSource, new ShopRows());
-        config.sharedEarnings().map(Boolean::parseBoolean).ifPresent(new JdbcEarningStore(database)::setSharing);
-        return database;
     }
 
     @Produces
@@ -229,7 +222,10 @@ class WalletWiring {
         Nodes nodes = new Nodes(
                 pool::clients,
                 new NodesPolicy(
-                        production, config.networkHash().map(BlockHash::fromHex).orElse(null), own),
+                        production,
+                        config.networkHash().map(BlockHash::fromHex).orElse(null),
+                        own,
+                        config.validBlocks().isPresent()),
                 clock);
         proofs.serve(() -> nodes.network().map(Network::hash));
         proofs.trust(nodes::isOwn);

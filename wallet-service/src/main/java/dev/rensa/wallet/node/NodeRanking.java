@@ -33,6 +33,10 @@ final class NodeRanking {
         if (policy.production() && (status.development() || DevelopmentGenesis.is(network))) {
             return "its network has a public faucet key, which rensa.production does not allow";
         }
+        if (policy.hasValidBlocks() && StatusView.QUORUM.equals(status.consensus())) {
+            return "it is on a quorum network, which rensa.wallet.valid-blocks does not suit. Use rensa.wallet.valid-for"
+                    + " instead: docs/operate/upgrades.md#upgrade-to-09";
+        }
         BlockHash pinned = policy.pinnedNetwork();
         if (pinned != null && !pinned.equals(network)) {
             return "it is on network " + network + ", but rensa.wallet.network-hash requires " + pinned;

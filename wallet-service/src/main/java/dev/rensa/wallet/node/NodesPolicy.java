@@ -8,5 +8,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param production refuse the development genesis
  * @param pinnedNetwork the only network that is served; any, when absent
+ * @param hasValidBlocks whether {@code rensa.wallet.valid-blocks} is set, which suits only a network that mines
  */
-public record NodesPolicy(boolean production, @Nullable BlockHash pinnedNetwork, OwnNodes own) {}
+public record NodesPolicy(
+        boolean production, @Nullable BlockHash pinnedNetwork, OwnNodes own, boolean hasValidBlocks) {}

@@ -2,14 +2,38 @@ package dev.rensa.wallet.app;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quarkus.runtime.StartupEvent;
 import io.smallrye.config.ConfigValidationException;
+import io.smallrye.config.EnvConfigSource;
 import io.smallrye.config.PropertiesConfigSource;
 import io.smallrye.config.SmallRyeConfigBuilder;
 import java.util.Map;
+import org.eclipse.microprofile.config.Config;
+import org.eclipse.microprofile.config.spi.ConfigSource;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class WalletConfigTest {
+    @ParameterizedTest
+    @CsvSource({
+        "rensa.wallet.packing.enabled, rensa.wallet.packing.enabled",
+        "rensa.wallet.packing.after, rensa.wallet.packing.after",
+        "RENSA_WALLET_PACKING_MAX_DELAY, rensa.wallet.packing.max-delay",
+        "rensa.wallet.shared-earnings, rensa.wallet.shared-earnings"
+    })
+    void shouldNameTheUpgradeStepOfARemovedSetting(String given, String name) {
+        Map<String, String> setting = Map.of(given, "true");
+        Config config = config(
+                        given.equals(name)
+                                ? new PropertiesConfigSource(setting, "test", 100)
+                                : new EnvConfigSource(setting, 100))
+                .build();
+
+        assertThatThrownBy(() -> new RemovedSettings().refuse(new StartupEvent(), config))
+                .isInstanceOf(ConfigValidationException.class)
+                .hasMessageContainingAll(name + " no longer exists", "docs/operate/upgrades.md#upgrade-to-09");
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         confirmations              | 0      | is 0 and must be at least 1
@@ -22,15 +46,20 @@ class WalletConfigTest {
         webhooks.retries           | 5s,-1s | must not be negative
         """)
     void shouldNameASettingThatIsOutOfRange(String key, String value, String expectation) {
-        SmallRyeConfigBuilder config = new SmallRyeConfigBuilder()
-                .withMapping(WalletConfig.class)
-                .addDiscoveredConverters()
-                .addDiscoveredCustomizers()
-                .withDefaultValue("rensa.wallet.data-dir", "data")
-                .withSources(new PropertiesConfigSource(Map.of("rensa.wallet." + key, value), "test", 100));
+        SmallRyeConfigBuilder config =
+                config(new PropertiesConfigSource(Map.of("rensa.wallet." + key, value), "test", 100));
 
         assertThatThrownBy(config::build)
                 .isInstanceOf(ConfigValidationException.class)
                 .hasMessageContainingAll("rensa.wallet." + key, expectation);
+    }
+
+    private static SmallRyeConfigBuilder config(ConfigSource source) {
+        return new SmallRyeConfigBuilder()
+                .withMapping(WalletConfig.class)
+                .addDiscoveredConverters()
+                .addDiscoveredCustomizers()
+                .withDefaultValue("rensa.wallet.data-dir", "data")
+                .withSources(source);
     }
 }

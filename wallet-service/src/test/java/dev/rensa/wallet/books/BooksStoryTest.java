@@ -298,8 +298,8 @@ class BooksStoryTest {
         BookStore store = new BookStore(bench.database());
 
         // As after a restart, the blocks that the tracker has read are not in memory.
-        Nodes nodes =
-                new Nodes(() -> List.of(node, full), new NodesPolicy(false, null, OwnNodes.FIRST), Clock.systemUTC());
+        Nodes nodes = new Nodes(
+                () -> List.of(node, full), new NodesPolicy(false, null, OwnNodes.FIRST, false), Clock.systemUTC());
         Bookkeeper restarted = new Bookkeeper(nodes, store, Progress.monotonic());
         nodes.refresh();
 

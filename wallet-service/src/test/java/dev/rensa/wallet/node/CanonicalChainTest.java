@@ -167,8 +167,8 @@ class CanonicalChainTest {
         behind.recall(chain.blocks().subList(0, 8));
         behind.addWork(-1_000_000);
         FakeNode slow = new FakeNode("http://slow", behind);
-        Nodes nodes =
-                new Nodes(() -> List.of(slow, joined), new NodesPolicy(false, null, OwnNodes.FIRST), Clock.systemUTC());
+        Nodes nodes = new Nodes(
+                () -> List.of(slow, joined), new NodesPolicy(false, null, OwnNodes.FIRST, false), Clock.systemUTC());
         nodes.refresh();
 
         assertThat(nodes.usable()).containsExactly(joined);

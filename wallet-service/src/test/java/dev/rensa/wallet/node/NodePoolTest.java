@@ -92,7 +92,7 @@ class NodePoolTest {
                 new NodeSources("rensa.wallet", List.of(), List.of("nodes:8080"), List.of("seed:8080"), resolver),
                 this::make,
                 clock);
-        Nodes nodes = new Nodes(pool::clients, new NodesPolicy(false, null, OwnNodes.FIRST), clock);
+        Nodes nodes = new Nodes(pool::clients, new NodesPolicy(false, null, OwnNodes.FIRST, false), clock);
         addresses = List.of();
         pool.refresh(nodes::lastContact);
         nodes.refresh();

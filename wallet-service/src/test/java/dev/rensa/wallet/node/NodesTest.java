@@ -38,7 +38,7 @@ class NodesTest {
             return answer;
         });
         Nodes nodes = new Nodes(
-                () -> List.of(first, hanging), new NodesPolicy(false, null, OwnNodes.FIRST), Clock.systemUTC());
+                () -> List.of(first, hanging), new NodesPolicy(false, null, OwnNodes.FIRST, false), Clock.systemUTC());
         try {
             nodes.refresh();
             nodes.refresh();
@@ -56,6 +56,18 @@ class NodesTest {
     }
 
     @Test
+    void shouldRefuseAQuorumNetworkIfValidBlocksIsSet() {
+        FakeNode validator = new FakeNode("http://validator", FakeChain.quorum());
+        Nodes nodes = new Nodes(
+                () -> List.of(validator, first), new NodesPolicy(false, null, OwnNodes.FIRST, true), Clock.systemUTC());
+
+        nodes.refresh();
+
+        assertThat(nodes.usable()).containsExactly(first);
+        assertThat(nodes.reasons()).contains("rensa.wallet.valid-for", "docs/operate/upgrades.md#upgrade-to-09");
+    }
+
+    @Test
     void shouldSayThatANodeIsTooOld() {
         Node old = FalseAnswers.of(Node.class, first, (_, answer) -> {
             if (answer instanceof StatusView) {
@@ -63,7 +75,8 @@ class NodesTest {
             }
             return answer;
         });
-        Nodes nodes = new Nodes(() -> List.of(old), new NodesPolicy(false, null, OwnNodes.FIRST), Clock.systemUTC());
+        Nodes nodes =
+                new Nodes(() -> List.of(old), new NodesPolicy(false, null, OwnNodes.FIRST, false), Clock.systemUTC());
 
         nodes.refresh();
 
@@ -250,7 +263,8 @@ class NodesTest {
 
     @Test
     void shouldRefuseTheDevelopmentNetworkInProductionAndSayWhyNobodyIsAsked() {
-        Nodes nodes = new Nodes(() -> List.of(first), new NodesPolicy(true, null, OwnNodes.FIRST), Clock.systemUTC());
+        Nodes nodes =
+                new Nodes(() -> List.of(first), new NodesPolicy(true, null, OwnNodes.FIRST, false), Clock.systemUTC());
         nodes.refresh();
 
         assertThatThrownBy(() -> nodes.ask(Node::status))
@@ -269,7 +283,7 @@ class NodesTest {
     @Test
     void shouldFollowNodesThatComeAndGo() {
         List<Node> present = new ArrayList<>(List.of(first));
-        Nodes nodes = new Nodes(() -> present, new NodesPolicy(false, null, OwnNodes.FIRST), Clock.systemUTC());
+        Nodes nodes = new Nodes(() -> present, new NodesPolicy(false, null, OwnNodes.FIRST, false), Clock.systemUTC());
         nodes.refresh();
 
         present.add(second);
@@ -281,7 +295,8 @@ class NodesTest {
     }
 
     private static Nodes nodes(FakeNode... all) {
-        Nodes nodes = new Nodes(() -> List.of(all), new NodesPolicy(false, null, OwnNodes.FIRST), Clock.systemUTC());
+        Nodes nodes =
+                new Nodes(() -> List.of(all), new NodesPolicy(false, null, OwnNodes.FIRST, false), Clock.systemUTC());
         nodes.refresh();
         return nodes;
     }

@@ -24,7 +24,9 @@ class PendingTransactionsTest {
     @Test
     void shouldReadALargeMempoolUpToTheLimitAndReuseTheReading() {
         Nodes nodes = new Nodes(
-                () -> List.of(new FakeNode("http://node", chain)), new NodesPolicy(false, null, OwnNodes.FIRST), clock);
+                () -> List.of(new FakeNode("http://node", chain)),
+                new NodesPolicy(false, null, OwnNodes.FIRST, false),
+                clock);
         nodes.refresh();
         PendingTransactions pending = new PendingTransactions(nodes, clock);
         assertThat(pending.get().complete()).isTrue();

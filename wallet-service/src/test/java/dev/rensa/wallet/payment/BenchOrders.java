@@ -36,7 +36,7 @@ public final class BenchOrders {
                 new JdbcValidityStore(database),
                 new RefundPreparer(wallet.nodes(), wallet.store(), new JdbcChainStore(database)),
                 new Fees(wallet.nodes(), clock),
-                new Deadlines(Duration.ofHours(1), null, clock));
+                new Deadlines(Duration.ofHours(1), Deadlines.DEFAULT_BLOCKS, clock));
     }
 
     static TransferSubmitter transfers(WalletBench wallet, SpendingRules rules) {

@@ -37,22 +37,20 @@ class DeadlinesTest {
             Wallet wallet = TestWallets.create(bench.wallets(), "till").wallet();
             Nodes mining = new Nodes(
                     () -> List.of(new FakeNode("b", FakeChain.development())),
-                    new NodesPolicy(false, null, OwnNodes.FIRST),
+                    new NodesPolicy(false, null, OwnNodes.FIRST, false),
                     clock);
             mining.refresh();
 
-            assertThat(deadline(bench.nodes(), wallet, null, null))
-                    .containsExactly(54_002L, clock.millis() + 3_600_000);
-            assertThat(deadline(bench.nodes(), wallet, null, 7L)).containsExactly(7L, 0L);
-            assertThat(deadline(bench.nodes(), wallet, 50, null)).containsExactly(52L, 0L);
-            assertThat(deadline(mining, wallet, null, null)).containsExactly(1_000L, 0L);
+            assertThat(deadline(bench.nodes(), wallet, null)).containsExactly(54_002L, clock.millis() + 3_600_000);
+            assertThat(deadline(bench.nodes(), wallet, 7L)).containsExactly(7L, 0L);
+            assertThat(deadline(mining, wallet, null)).containsExactly(50L, 0L);
         }
     }
 
-    private List<Long> deadline(Nodes nodes, Wallet wallet, Integer validBlocks, Long validUntil) {
+    private List<Long> deadline(Nodes nodes, Wallet wallet, Long validUntil) {
         Account from = wallet.accounts().getFirst();
         CoinDraft draft = new CoinDraft(from.key(), Amount.ofMon(5), "", null, null, validUntil);
-        Deadlines deadlines = new Deadlines(Duration.ofHours(1), validBlocks, clock);
+        Deadlines deadlines = new Deadlines(Duration.ofHours(1), 50, clock);
         Order.Coins order =
                 (Order.Coins) new CoinPreparer(nodes, new AccountViews(nodes, clock), new Fees(nodes, clock), deadlines)
                         .transfer(from, draft, null, "alice")

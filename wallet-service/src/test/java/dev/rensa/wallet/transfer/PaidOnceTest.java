@@ -467,7 +467,13 @@ class PaidOnceTest {
         }
         database = from;
         wallet = new WalletBench(
-                from, directory, chain, List.of(nodes), store -> store, clock, new NodesPolicy(false, null, own));
+                from,
+                directory,
+                chain,
+                List.of(nodes),
+                store -> store,
+                clock,
+                new NodesPolicy(false, null, own, false));
         wallet.round();
     }
 

@@ -22,9 +22,6 @@ public interface EarningStore {
     record ForgottenLine(
             long units, ShopMark mark, @Nullable TransferId transfer) {}
 
-    /** Whether sharing is switched on. */
-    boolean mayShare();
-
     /** Those of these sales that are paid, wait for their points, and have met no refund, refusal or restore. */
     List<Sale.Terms> shareable(List<Sale.Terms> sales);
 

@@ -113,10 +113,7 @@ final class SharedEarnings {
         if (expected.size() < 2 || !phase.allows(RecoveryNeed.EVERYTHING)) {
             return;
         }
-        if (!store.mayShare()) {
-            expected.clear();
-            return;
-        }
+
         List<Sale.Terms> paid = store.shareable(List.copyOf(expected.values()));
         try {
             nodes.network().ifPresent(network -> groups(network, paid).forEach(group -> order(network, group)));

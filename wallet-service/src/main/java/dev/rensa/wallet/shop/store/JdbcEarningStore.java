@@ -44,16 +44,6 @@ public final class JdbcEarningStore implements EarningStore {
         this.database = database;
     }
 
-    @Override
-    public boolean mayShare() {
-        return database.number("SELECT shared FROM earning_mode") == 1;
-    }
-
-    /** Switches shared earnings on or off for all replicas. */
-    public void setSharing(boolean shared) {
-        database.update("UPDATE earning_mode SET shared = ?", shared ? 1 : 0);
-    }
-
     /** Holder and time are compared, because another sale may have got the order number after a failover. */
     @Override
     public List<Sale.Terms> shareable(List<Sale.Terms> sales) {

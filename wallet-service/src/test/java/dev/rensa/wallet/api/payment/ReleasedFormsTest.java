@@ -241,11 +241,12 @@ class ReleasedFormsTest {
 
     /** The height and the time of the samples. Release 0.3 added no margin for malicious leaders to the height. */
     private Deadlines coinDeadlines() {
-        return new Deadlines(Duration.ofMinutes(40), null, Clock.offset(clock, Duration.ofMinutes(20)));
+        return new Deadlines(
+                Duration.ofMinutes(40), Deadlines.DEFAULT_BLOCKS, Clock.offset(clock, Duration.ofMinutes(20)));
     }
 
     private Deadlines deadlines() {
-        return new Deadlines(Duration.ofHours(1), null, clock);
+        return new Deadlines(Duration.ofHours(1), Deadlines.DEFAULT_BLOCKS, clock);
     }
 
     private void pay(String name, PreparedTransfer prepared) throws IOException {

@@ -100,7 +100,9 @@ class TransferPresenterTest {
 
     private ObjectNode view(String kind, Order order, Transaction signed, List<Obstacle> obstacles) throws IOException {
         Nodes nodes = new Nodes(
-                () -> List.of(new FakeNode("a", chain)), new NodesPolicy(false, null, OwnNodes.FIRST), new TestClock());
+                () -> List.of(new FakeNode("a", chain)),
+                new NodesPolicy(false, null, OwnNodes.FIRST, false),
+                new TestClock());
         nodes.refresh();
         Transfer transfer = new Transfer(
                 ID,

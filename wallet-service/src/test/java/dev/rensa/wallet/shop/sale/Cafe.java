@@ -153,7 +153,7 @@ final class Cafe implements AutoCloseable {
                 List.of(shop.node),
                 store -> store,
                 Clock.systemUTC(),
-                new NodesPolicy(false, null, OwnNodes.FIRST),
+                new NodesPolicy(false, null, OwnNodes.FIRST, false),
                 Patience.BOUND);
         shop = new ShopBench(shop.node, wallet, new TestClock());
         shop.recover();

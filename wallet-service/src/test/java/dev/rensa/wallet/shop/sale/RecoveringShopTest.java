@@ -545,7 +545,7 @@ class RecoveringShopTest {
                 List.of(node),
                 UnaryOperator.identity(),
                 Clock.systemUTC(),
-                new NodesPolicy(false, null, OwnNodes.FIRST),
+                new NodesPolicy(false, null, OwnNodes.FIRST, false),
                 Duration.ofDays(1));
         cafe.shop = new ShopBench(node, patient, new TestClock());
         patient.runUntil(() -> patient.engine().phase().allows(RecoveryNeed.EVERYTHING));

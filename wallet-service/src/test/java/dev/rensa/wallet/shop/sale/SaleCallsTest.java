@@ -114,7 +114,7 @@ class SaleCallsTest {
         FakeChain chain = FakeChain.development();
         Nodes nodes = new Nodes(
                 () -> List.of(new FakeNode("b", chain)),
-                new NodesPolicy(false, null, OwnNodes.FIRST),
+                new NodesPolicy(false, null, OwnNodes.FIRST, false),
                 Clock.systemUTC());
         nodes.refresh();
         Assets assets = new Assets(nodes);

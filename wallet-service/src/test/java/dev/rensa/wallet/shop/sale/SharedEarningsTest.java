@@ -220,15 +220,15 @@ class SharedEarningsTest {
     }
 
     @Test
-    void shouldShareOnlyWhenAsked() {
-        JdbcEarningStore store = new JdbcEarningStore(cafe.shop.wallet.database());
-        store.setSharing(false);
-        pay(0, 1);
-        assertThat(transfersOf(0, 1)).hasSize(2);
+    void shouldShareInADatabaseThatHasSharingSwitchedOffAndPayEachSaleOnce() {
+        cafe.shop.wallet.database().update("UPDATE earning_mode SET shared = 0");
+        pay(0);
+        assertThat(transfersOf(0)).hasSize(1);
 
-        store.setSharing(true);
-        pay(2, 3);
-        assertThat(transfersOf(2, 3)).hasSize(1);
+        pay(1, 2);
+
+        assertThat(transfersOf(0, 1, 2)).hasSize(2);
+        assertThat(balances()).containsExactly(97L, 97L, 97L);
     }
 
     private void restore(byte[] backup) throws IOException {

@@ -272,7 +272,7 @@ class SecondLedgerTest {
         assertThat(tracker().problem()).isEmpty();
 
         wallet.close();
-        NodesPolicy pinned = new NodesPolicy(false, other.network(), OwnNodes.FIRST);
+        NodesPolicy pinned = new NodesPolicy(false, other.network(), OwnNodes.FIRST, false);
         wallet = new WalletBench(database, directory, other, List.of(foreign), it -> it, Clock.systemUTC(), pinned);
         Transfer moved = wallet.pay(cafe, customer, 3, "moved").join().transfer();
         wallet.runUntil(() -> wallet.isIn(moved, TransferState.FINAL));

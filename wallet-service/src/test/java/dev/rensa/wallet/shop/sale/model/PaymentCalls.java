@@ -53,7 +53,7 @@ final class PaymentCalls {
         Nodes nodes = wallet.nodes();
         AccountViews accounts = new AccountViews(nodes, clock);
         Fees fees = new Fees(nodes, clock);
-        Deadlines deadlines = new Deadlines(Duration.ofHours(1), null, clock);
+        Deadlines deadlines = new Deadlines(Duration.ofHours(1), Deadlines.DEFAULT_BLOCKS, clock);
         coins = new CoinPreparer(nodes, accounts, fees, deadlines);
         assets = new AssetPreparer(
                 nodes,

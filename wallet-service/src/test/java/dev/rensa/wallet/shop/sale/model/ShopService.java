@@ -66,7 +66,7 @@ final class ShopService implements AutoCloseable {
         keys.createVault(database.home().open());
         List<Node> clients = nodes.stream().map(TownNode::client).toList();
         NodesPolicy policy = new NodesPolicy(
-                false, null, OwnNodes.of(clients.stream().map(Node::url).toArray(String[]::new)));
+                false, null, OwnNodes.of(clients.stream().map(Node::url).toArray(String[]::new)), false);
         WalletBench wallet =
                 new WalletBench(database.home(), keys.directory(), chain, clients, store -> store, clock, policy);
         broadcast = new ManualBroadcast(wallet.engine());
