@@ -313,7 +313,7 @@ class IssuerTasksTest {
         wallet.on("GET /assets/POINT/statement", """
                 {%s,'opening':{'issued':400,'redeemed':150,'expired':0,'outstanding':250},
                 'closing':{'issued':400,'redeemed':20,'expired':0,'outstanding':380},'redeemed':-130,'refunded':150,'unlisted':0,
-                'shops':[{'shop':'rns1pcafe','redeemed':-130,'refunded':150}]}""".formatted(DEFINITION));
+                'revoked':0,'unlistedRefunds':0,'shops':[{'shop':'rns1pcafe','redeemed':-130,'refunded':150,'issued':0,'revoked':0}]}""".formatted(DEFINITION));
 
         assertThat(run("statement POINT").replaceAll(" +", " "))
                 .contains("redeemed +130", "150 POINT were refunded", "cafe 20 150 -130");

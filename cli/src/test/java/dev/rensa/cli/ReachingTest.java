@@ -201,7 +201,6 @@ class ReachingTest {
         try (exchange) {
             last = exchange;
             byte[] body = "{\"contacts\":[]}".getBytes(StandardCharsets.UTF_8);
-            exchange.getResponseHeaders().add("Preference-Applied", "handling=strict");
             exchange.getResponseHeaders().add("Connection", "close");
             exchange.sendResponseHeaders(200, body.length);
             exchange.getResponseBody().write(body);

@@ -91,9 +91,10 @@ class RensaCliTest {
     @Test
     void shouldShowTheSumOfOneShopAndSayWhenItMayBeTooLow() {
         wallet.on(
-                "GET /assets/POINT/shops?from=2026-11-01&to=2026-11-30&shop=rns1pcafe",
-                "{'definition':{'symbol':'POINT','decimals':0},'closed':true,'complete':false,"
-                        + "'shops':[{'shop':'rns1pcafe','redeemed':1200}]}");
+                        "GET /assets/POINT/shops?from=2026-11-01&to=2026-11-30&shop=rns1pcafe",
+                        "{'definition':{'symbol':'POINT','decimals':0},'closed':true,'complete':false,"
+                                + "'shops':[{'shop':'rns1pcafe','redeemed':1200,'issued':0,'revoked':0}]}")
+                .on("GET /names", "{'wallets':[]}");
 
         assertThat(run("statement POINT --month 2026-11 --shop cafe").out())
                 .contains("Redeemed at cafe", "1,200 POINT", "may be too low")
@@ -159,9 +160,9 @@ class RensaCliTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"true, 1, has no assets", "false, 3, no node is usable"})
-    void shouldTellANetworkWithoutAssetsFromAnOutage(boolean ready, int status, String sentence) {
-        wallet.on("GET /status", "{'network':{'coinSymbol':'RNS'},'ready':" + ready + "}");
+    @CsvSource({"vault-locked, 1, has no assets", "no-node, 3, no node is usable"})
+    void shouldTellANetworkWithoutAssetsFromAnOutage(String obstacle, int status, String sentence) {
+        wallet.on("GET /status", "{'network':{'coinSymbol':'RNS'},'obstacles':[{'code':'" + obstacle + "'}]}");
 
         Run run = run("issue 5 POINT --to hanako");
 
@@ -328,14 +329,6 @@ class RensaCliTest {
         wallet.on("GET /transfers?asset=all&from=2027-01-01&zone=UTC&time=block", "{'transfers':[" + sent + "]}");
 
         assertThat(run("history --from 2027-01-01 --zone UTC").out()).contains("2027-01-15 12:00");
-
-        // A wallet of 0.3.
-        wallet.on("GET /transfers?asset=all&from=2027-01-02&zone=UTC&time=block", 400, "{'code':'malformed-request'}")
-                .on("GET /transfers?asset=all&from=2027-01-02&zone=UTC", "{'transfers':[" + sent + "]}");
-        assertThat(run("history --from 2027-01-02 --zone UTC").out()).contains("2027-01-15 12:00");
-
-        wallet.on("GET /transfers?asset=all&from=2027-01-02&zone=UTC&time=block", 403, "{'code':'forbidden'}");
-        assertThat(run("history --from 2027-01-02 --zone UTC").out()).isEmpty();
     }
 
     @ParameterizedTest

@@ -83,7 +83,6 @@ final class ScriptedWallet implements AutoCloseable {
                     path + "?" + exchange.getRequestURI().getQuery(),
                     answers.getOrDefault(path, new Answer(404, "{\"code\":\"not-found\"}")));
             byte[] bytes = answer.body().getBytes(StandardCharsets.UTF_8);
-            exchange.getResponseHeaders().add("Preference-Applied", "handling=strict");
             // A pause beyond the command line's patience spares the test its repetitions.
             exchange.getResponseHeaders().add("Retry-After", "60");
             // On a connection that stays open, this server delays each answer by 40 ms.

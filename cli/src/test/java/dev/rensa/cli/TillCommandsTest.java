@@ -81,7 +81,7 @@ class TillCommandsTest {
     void shouldExplainTotalsWithoutSales(int takenBack, String sentence) {
         wallet.on("GET /sales", """
                 {'day':'2027-03-31','symbol':'POINT','sales':[],'totals':{'spent':%1$s,'refunded':%1$s,'net':%1$s,
-                 'earned':%1$s,'takenBack':{'quantity':'%2$s'}}}""".formatted("{'quantity':'0'}", takenBack));
+                 'earned':%1$s,'kept':%1$s,'owed':%1$s,'promised':%1$s,'takenBack':{'quantity':'%2$s'}}}""".formatted("{'quantity':'0'}", takenBack));
 
         assertThat(run("sales").status()).isZero();
         assertThat(written()).startsWith(sentence);

@@ -154,7 +154,7 @@ class ValidatorCommandsTest {
         String standstill = "'standstill':{'code':'votes-lost','message':'It waits.','command':'validators resume'}";
         one.on(
                 "GET /status",
-                "{'ready':true,'openTransfers':0,%s,'nodes':[{'url':'%s','state':'in-use',%s}]}"
+                "{'ready':true,'openTransfers':0,'obstacles':[{'code':'standstill','detail':'No blocks.'}],%s,'nodes':[{'url':'%s','state':'in-use',%s}]}"
                         .formatted(standstill, two.url(), standstill));
         ByteArrayOutputStream out = new ByteArrayOutputStream();
 
@@ -171,7 +171,7 @@ class ValidatorCommandsTest {
 
     private static ScriptedWallet node(int number) throws IOException {
         String status = "{'name':'node-%d','nodeKey':'k%d','role':'validator','ready':false}".formatted(number, number);
-        return reports(new ScriptedWallet().on("GET /status", status), 5, "null");
+        return reports(new ScriptedWallet().on("GET /status", status).on("GET /members", "{}"), 5, "null");
     }
 
     private static ScriptedWallet asks(ScriptedWallet node, String code, boolean isDisputed) {

@@ -5,7 +5,6 @@ import dev.rensa.cli.session.NodeSession;
 import dev.rensa.cli.session.WalletSession;
 import dev.rensa.cli.terminal.CommandFailure;
 import dev.rensa.cli.terminal.Display;
-import dev.rensa.cli.terminal.ExitStatus;
 import dev.rensa.cli.terminal.Terminal;
 import dev.rensa.client.error.RensaException;
 import dev.rensa.client.http.HttpCall;
@@ -52,11 +51,7 @@ public final class ClockCommand {
         Terminal terminal = session.terminal();
         List<NodeSession.Reached> nodes = session.reach();
         ZoneId zone = ZoneId.systemDefault();
-        JsonObject ledger = nodes.getFirst()
-                .status()
-                .findObject("ledger")
-                .orElseThrow(() -> new CommandFailure(
-                        ExitStatus.REFUSED, "too-old", "This node has no ledger clock. Upgrade its program first."));
+        JsonObject ledger = nodes.getFirst().status().object("ledger");
         if (when != null) {
             Instant target = target(when, ledger.instant("timeMillis").atZone(zone));
             ledger = move(target, nodes, session);

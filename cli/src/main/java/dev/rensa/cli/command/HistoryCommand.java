@@ -6,7 +6,6 @@ import dev.rensa.cli.terminal.CommandFailure;
 import dev.rensa.cli.terminal.ExitStatus;
 import dev.rensa.cli.terminal.TextTable;
 import dev.rensa.client.RensaWallet;
-import dev.rensa.client.error.RefusalException;
 import dev.rensa.client.json.JsonObject;
 import dev.rensa.client.request.Where;
 import dev.rensa.client.view.KeyedRequest;
@@ -15,12 +14,9 @@ import dev.rensa.client.view.Payment;
 import dev.rensa.client.view.PaymentState;
 import dev.rensa.client.view.Received;
 import java.time.ZoneId;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -64,17 +60,16 @@ public final class HistoryCommand {
         Where where = period.limit(filters.where(session), session.today(zone), zone);
         // The status comes first, because the recovery may end after the list was read.
         Optional<String> recovery = filters.lost ? recoveryOf(session) : Optional.empty();
-        List<KeyedRequest> requests = new ArrayList<>();
-        AtomicBoolean mayBePaid = new AtomicBoolean();
-        Function<Where, List<Payment>> read = what -> {
+        List<KeyedRequest> requests = List.of();
+        boolean mayBePaid = false;
+        List<Payment> sent = List.of();
+        if (filters.state != PaymentState.ORPHANED) {
+            Where what = period.isGiven() ? where.with("time", "block") : where;
             Page<Payment> first = wallet == null ? session.rensa().payments().sent(what) : wallet.sent(what);
-            requests.addAll(KeyedRequest.in(first));
-            mayBePaid.set(KeyedRequest.mayBePaid(first));
-            return listing.take(first.all());
-        };
-        List<Payment> sent = filters.state == PaymentState.ORPHANED
-                ? List.of()
-                : period.isGiven() ? byBlockTime(where, read) : read.apply(where);
+            requests = KeyedRequest.in(first);
+            mayBePaid = KeyedRequest.mayBePaid(first);
+            sent = listing.take(first.all());
+        }
         Page<Received> page = wallet != null && filters.permitReceived() ? wallet.received(where) : null;
         List<Received> received = page == null ? List.of() : listing.take(page.all());
         List<HistoryLine> payments = HistoryLine.merge(
@@ -96,7 +91,7 @@ public final class HistoryCommand {
         Object gap = page == null ? null : page.json().find(INCOMPLETE).orElse(null);
         List<JsonObject> items = lines.stream().map(HistoryLine::json).toList();
         JsonObject others = JsonObject.EMPTY.with(INCOMPLETE, gap);
-        if (mayBePaid.get()) {
+        if (mayBePaid) {
             others = others.with(MAY_BE_PAID, true);
             listing.sayIfEmpty("The wallet's database has no payment with this idempotency key.");
         }
@@ -107,7 +102,7 @@ public final class HistoryCommand {
         }
         listing.show(others, "payments", items, table, session.terminal());
         requests.forEach(request -> session.terminal().say(describe(request)));
-        if (mayBePaid.get()) {
+        if (mayBePaid) {
             String warning = "This key may have been paid: the ledger has payments that the wallet's database lacks, as"
                     + " after a restore. Do not pay by hand. Repeat the request with this key.";
             session.terminal().say(warning);
@@ -147,25 +142,14 @@ public final class HistoryCommand {
      */
     private static List<HistoryLine> standings(
             RensaWallet wallet, Where where, boolean hasPeriod, int limit, WalletSession session) {
-        Function<Where, List<Payment>> read = what ->
-                session.rensa().payments().sent(what).all().limit(limit + 1L).toList();
         Where naming = where.counterparty(wallet.address());
-        return (hasPeriod ? byBlockTime(naming, read) : read.apply(naming))
-                .stream()
-                        .flatMap(payment -> HistoryLine.ofStanding(payment, wallet).stream())
-                        .toList();
-    }
-
-    /** Wallets before release 0.4 refuse the parameter, and select by the time of the request. */
-    private static List<Payment> byBlockTime(Where where, Function<Where, List<Payment>> read) {
-        try {
-            return read.apply(where.with("time", "block"));
-        } catch (RefusalException e) {
-            if (!e.code().equals("malformed-request")) {
-                throw e;
-            }
-            return read.apply(where);
-        }
+        return session.rensa()
+                .payments()
+                .sent(hasPeriod ? naming.with("time", "block") : naming)
+                .all()
+                .limit(limit + 1L)
+                .flatMap(payment -> HistoryLine.ofStanding(payment, wallet).stream())
+                .toList();
     }
 
     /** All conditions must hold. */

@@ -133,9 +133,6 @@ public final class MoveInCommand {
         RensaWallet issuer = sending.issuer(asset);
         HttpCall reading = columns.addTo(PayoutTable.reading(issuer, asset, charset, "customers"));
         PayoutTable table = PayoutTable.read(file, content, reading, session);
-        if (table.columns().isEmpty()) {
-            throw CommandFailure.usage("This wallet service is too old to tell how it reads the table. Upgrade it.");
-        }
         table.checkEach(
                 line -> {
                     line.requireNearDay(asset.today());

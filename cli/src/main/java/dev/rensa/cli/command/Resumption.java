@@ -52,7 +52,7 @@ final class Resumption {
         }
 
         Optional<StandstillView> standstill() {
-            return StandstillReport.read(view).or(() -> view.findText("problem").map(StandstillReport::ofProblem));
+            return StandstillReport.read(view);
         }
     }
 

@@ -126,8 +126,6 @@ public final class NodeProgram {
         List<String> command = new ArrayList<>(command(temporary, folders, arguments));
         command.addAll(arguments);
         boolean isRead = isQuiet || terminal.wantsJson();
-        // A scheduled backup must also work until the node of an earlier release, which lacks this option, is
-        // rebuilt.
         if (isRead && WITH_RESULT.contains(arguments.getFirst())) {
             command.add("--result=" + result);
         }

@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
  */
 public record OpenAddresses(ProcessName name, Optional<String> announced, int port, List<InetAddress> addresses) {
 
-    /** Empty if the service has no such port, does not answer, or is of a release before 0.6. */
+    /** Empty if the service has no such port, or does not answer. */
     static Optional<OpenAddresses> ask(ProcessName name, NetworkSettings network) {
 
         return HealthProbe.read(network.management(name).resolve("/q/listening"))

@@ -12,8 +12,7 @@ import java.util.Properties;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What connects a folder with other machines. It has a file of its own, because earlier releases refuse unknown lines in
- * {@code network.properties}.
+ * What connects a folder with other machines. It is stored in a file of its own.
  */
 public record OutsideLinks(Map<LinkEntry, String> entries) {
 

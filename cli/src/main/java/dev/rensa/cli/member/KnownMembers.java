@@ -20,16 +20,8 @@ import java.util.TreeMap;
 /** What one node answers to {@code GET /members}. */
 public record KnownMembers(JsonObject json) {
 
-    /** An older node lacks the route, and knows no members. */
     public static KnownMembers of(NodeSession.Reached node) {
-        try {
-            return new KnownMembers(node.ask(HttpCall.get("members")));
-        } catch (CommandFailure failure) {
-            if (failure.code().equals("not-found")) {
-                return new KnownMembers(JsonObject.EMPTY);
-            }
-            throw failure;
-        }
+        return new KnownMembers(node.ask(HttpCall.get("members")));
     }
 
     /**

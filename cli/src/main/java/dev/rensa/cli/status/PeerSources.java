@@ -23,16 +23,13 @@ final class PeerSources {
 
     private PeerSources() {}
 
-    /** One sentence for all peers with the same sources. Releases before 0.4 name no sources, and get no sentence. */
+    /** One sentence for all peers with the same sources. */
     static List<String> sentences(String node, List<PeerView> peers, Set<String> localKeys) {
         Map<String, List<String>> namesByPhrase = new TreeMap<>();
         for (PeerView peer : peers) {
-            List<String> sources = peer.foundBy();
-            if (sources != null) {
-                namesByPhrase
-                        .computeIfAbsent(phrase(sources), _ -> new ArrayList<>())
-                        .add(name(peer, localKeys));
-            }
+            namesByPhrase
+                    .computeIfAbsent(phrase(peer.foundBy()), _ -> new ArrayList<>())
+                    .add(name(peer, localKeys));
         }
         return namesByPhrase.entrySet().stream()
                 .map(group -> sentence(node, group.getValue(), group.getKey()))

@@ -28,11 +28,6 @@ public final class StandstillReport {
                                 .orElse(null)));
     }
 
-    /** Stands for the {@code problem} of an older node, which names no code. */
-    public static StandstillView ofProblem(String problem) {
-        return new StandstillView("", problem, null, null);
-    }
-
     public void add(String node, StandstillView standstill) {
         nodes.computeIfAbsent(standstill.withoutConfirmation(), _ -> new ArrayList<>())
                 .add(node);
@@ -44,9 +39,7 @@ public final class StandstillReport {
                 .sorted(Map.Entry.comparingByKey(StandstillView.CAUSES_FIRST))
                 .map(said -> "No block becomes final on " + String.join(", ", said.getValue()) + ": "
                         + said.getKey().message()
-                        + (said.getKey().code().isEmpty()
-                                ? ""
-                                : " [" + said.getKey().code() + "]"))
+                        + " [" + said.getKey().code() + "]")
                 .toList();
     }
 

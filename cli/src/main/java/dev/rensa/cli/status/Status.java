@@ -7,7 +7,6 @@ import dev.rensa.cli.rest.UnansweredException;
 import dev.rensa.cli.terminal.Terminal;
 import dev.rensa.protocol.api.PeersView.PeerView;
 import dev.rensa.protocol.api.StatusView;
-import dev.rensa.protocol.api.ValidatorsView;
 import dev.rensa.protocol.api.standstill.StandstillCode;
 import dev.rensa.protocol.api.standstill.StandstillView;
 import java.io.PrintStream;
@@ -89,9 +88,7 @@ public final class Status {
         if (status.role() == null) {
             return Optional.empty();
         }
-        ValidatorsView view = node.validators();
-        return Optional.ofNullable(view.standstill())
-                .or(() -> Optional.ofNullable(view.problem()).map(StandstillReport::ofProblem));
+        return Optional.ofNullable(node.validators().standstill());
     }
 
     /** Starting a node risks nothing, so it comes first. */

@@ -53,9 +53,8 @@ public final class WalletStatusReport {
     }
 
     public static CommandFailure cannotPay(ServiceStatus status) {
-        List<String> causes = status.json().has("obstacles")
-                ? status.json().list("obstacles", each -> each.text("detail") + " [" + each.text("code") + "]")
-                : List.of();
+        List<String> causes =
+                status.json().list("obstacles", each -> each.text("detail") + " [" + each.text("code") + "]");
         return new CommandFailure(ExitStatus.UNAVAILABLE, "not-ready", "The wallet cannot pay now.")
                 .listing(causes)
                 .with("status", status.json());

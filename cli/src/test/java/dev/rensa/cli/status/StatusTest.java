@@ -31,13 +31,12 @@ class StatusTest {
         String output = statusWithPeers("""
             {"name": "other", "member": "node-3", "foundBy": ["dns", "probe"]},
             {"name": "node-2", "nodeKey": "fedcba9876543210", "foundBy": ["dns", "probe"]},
-            {"name": "caller", "foundBy": []}, {"name": "unexplained"}
+            {"name": "caller", "foundBy": []}
             """);
 
         assertThat(output)
                 .contains("node-1 found node-2, node-3 by DNS and by TCP probing.")
-                .contains("node-1 was found by a node that calls itself \"caller\".")
-                .doesNotContain("unexplained");
+                .contains("node-1 was found by a node that calls itself \"caller\".");
     }
 
     @ParameterizedTest
@@ -99,7 +98,9 @@ class StatusTest {
     }
 
     private static String statusWithPeers(String peers) throws IOException {
-        return status(peers, "{\"problem\":\"It reaches 2 of 4 validators.\"}");
+        return status(
+                peers,
+                "{\"standstill\":{\"code\":\"validators-missing\",\"message\":\"It reaches 2 of 4 validators.\"}}");
     }
 
     private static String status(String peers, String validators) throws IOException {

@@ -6,13 +6,9 @@ import dev.rensa.client.json.JsonObject;
 import dev.rensa.client.view.SavedContact;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
 
 /** The address book of the wallet service. */
 public final class ContactBook {
-
-    /** Proxies decode paths, and characters such as {@code /} and {@code ;} then lead to another name. */
-    private static final Pattern UNSAFE_IN_PATH = Pattern.compile("[/;\\\\%?#]|^\\.*$");
 
     private final WalletCalls calls;
 
@@ -54,10 +50,8 @@ public final class ContactBook {
         return call("PUT", name).body(JsonObject.EMPTY.with("address", address).with("note", note));
     }
 
-    /** Wallets before release 0.4 know only the path. */
+    /** The name is no part of the path, because proxies decode characters such as {@code /} and {@code ;} there. */
     private static HttpCall call(String method, String name) {
-        return UNSAFE_IN_PATH.matcher(name).find()
-                ? HttpCall.of(method, "contacts").query("name", name)
-                : HttpCall.of(method, "contacts", name);
+        return HttpCall.of(method, "contacts").query("name", name);
     }
 }

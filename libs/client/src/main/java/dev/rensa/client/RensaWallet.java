@@ -126,7 +126,7 @@ public final class RensaWallet {
 
     /**
      * The coins in its open holds, which {@link #coins()} does not include. It is empty if the service cannot tell: without
-     * a node, with more than 100,000 holds, and before release 0.8.
+     * a node, and with more than 100,000 holds.
      */
     public Optional<Coins> coinsOnHold() {
         JsonObject now = calls.http.json(HttpCall.get("wallets", id()));

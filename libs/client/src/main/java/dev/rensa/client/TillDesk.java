@@ -109,9 +109,7 @@ public final class TillDesk {
      * @param beginsHour from 0 to 23, in the asset's offset from UTC
      */
     public ShopDay day(@Nullable String asset, @Nullable LocalDate day, int beginsHour) {
-        // A wallet of release 0.4 refuses the parameter.
-        HttpCall call =
-                call("GET", "sales").query("asset", asset).query("dayBegins", beginsHour == 0 ? null : beginsHour);
+        HttpCall call = call("GET", "sales").query("asset", asset).query("dayBegins", beginsHour);
         JsonObject first = calls.http.json(call.query("day", day));
         // Later pages name the day, because it may end meanwhile.
         JsonObject query = JsonObject.EMPTY.with("day", first.text("day"));

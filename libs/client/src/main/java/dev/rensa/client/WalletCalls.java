@@ -72,7 +72,7 @@ final class WalletCalls {
         return Duration.ofSeconds(rounded.toSeconds());
     }
 
-    /** Asks the wallet to refuse a new name that looks like an existing one. Older wallets ignore it. */
+    /** Asks the wallet to refuse a new name that looks like an existing one. */
     static HttpCall withDistinctName(HttpCall call) {
         return call.header("Prefer", "handling=strict, names=distinct");
     }

@@ -32,7 +32,7 @@ public enum Role {
         return Arrays.stream(values()).filter(role -> role.code().equals(code)).findFirst();
     }
 
-    /** Whether releases before 0.4 lack it. */
+    /** Whether its keys belong to a shop. */
     public boolean isOfAShop() {
         return this == TILL || this == ENROLLER;
     }

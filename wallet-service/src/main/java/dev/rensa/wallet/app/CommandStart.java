@@ -31,12 +31,6 @@ final class CommandStart {
 
     private static volatile @Nullable WalletCommand command;
 
-    /** Released versions ignored all arguments, so stray options still start the service. */
-    static boolean isCommand(List<String> arguments) {
-        return !arguments.isEmpty()
-                && (HELP.contains(arguments.getFirst()) || !arguments.getFirst().startsWith("-"));
-    }
-
     static boolean isBackup() {
         WalletCommand given = command;
         return given != null && !given.restores();

@@ -17,10 +17,10 @@ public final class WalletMain {
     public static void main(String... arguments) {
         Locale.setDefault(Locale.Category.FORMAT, Locale.ROOT);
         NameMemory.limit(NAMES_SECONDS, NAMES_SECONDS);
-        if (CommandStart.isCommand(List.of(arguments))) {
+        if (arguments.length > 0) {
             CommandStart.run(List.of(arguments));
         } else {
-            Quarkus.run(arguments);
+            Quarkus.run();
         }
     }
 }

@@ -25,7 +25,7 @@ final class AccountReads<T> {
     /**
      * Sends nothing yet.
      *
-     * @param one reads an address by the path that every node has
+     * @param one reads one address
      * @param several reads addresses that are separated by commas
      */
     AccountReads(

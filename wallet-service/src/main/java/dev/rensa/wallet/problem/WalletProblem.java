@@ -53,8 +53,7 @@ public enum WalletProblem implements ProblemCode {
     LAST_ADMIN_KEY(409),
     NAME_TAKEN(409),
     NO_ASSETS(409),
-    /** No call answers with this code. It stays because the released API lists it. */
-    NODE_TOO_OLD(409),
+
     NOT_A_CUSTOMER(409),
     NO_RECEIPT(409),
     NOT_CHANGEABLE(409),

@@ -178,7 +178,7 @@ public record Sheet(TableForm form, boolean pointIsDecimal, List<Column> columns
             }
         }
         List<String> ignored = headingsOf("", columns);
-        if (!form.sender().showsRemarks() && !ignored.isEmpty()) {
+        if (form.sender() == TableForm.Sender.PROGRAM && !ignored.isEmpty()) {
             throw new SheetException("line " + line + " names the unknown column `" + ignored.getFirst()
                     + "`: remove it, or give it one of the names " + form.kind().names());
         }

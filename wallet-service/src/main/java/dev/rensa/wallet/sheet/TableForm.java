@@ -20,15 +20,10 @@ public record TableForm(TableKind kind, String symbol, int decimals, Sender send
     public enum Sender {
         /** Nobody sees how the table is read. */
         PROGRAM,
-        /** The command line of release 0.3, which shows neither last days nor remarks. */
-        OLD_COMMAND,
+
         COMMAND,
         /** It always shows the rows, so a table needs no headings. */
-        PAGE;
-
-        public boolean showsRemarks() {
-            return this == COMMAND || this == PAGE;
-        }
+        PAGE
     }
 
     public static TableForm ofCoins(String symbol, Sender sender) {

@@ -105,10 +105,8 @@ public record WrittenAmount(String number, boolean inCoins) {
 
     private static boolean isCoins(String unit, String cell, TableForm form) {
         boolean ofCoins = form.kind() == TableKind.COINS;
-        // Released programs and scripts may use the words of coins in the payout of an asset.
-        boolean hasWordsOfCoins = ofCoins || (form.kind() == TableKind.ASSET && form.sender() != TableForm.Sender.PAGE);
-        boolean isCoin = isSymbol(unit, form) || (hasWordsOfCoins && COINS.contains(unit));
-        boolean isMon = hasWordsOfCoins && unit.equals(MON);
+        boolean isCoin = isSymbol(unit, form) || (ofCoins && COINS.contains(unit));
+        boolean isMon = ofCoins && unit.equals(MON);
         if (isCoin == isMon) {
             String advice = ofCoins
                     ? " on this network, whose coin is " + form.symbol() + ": write plain numbers in the column `coins`"

@@ -153,8 +153,7 @@ function showOrder(parts, request, { state, sale, refund }) {
 
 function showDetails(parts, request, { sale, refund }) {
   const line = (key, amount) => amount > 0n && say(key, sentence(amount, request.asset.symbol));
-  // A replica of release 0.4 lacks some of these figures.
-  const figure = (name) => exact((refund ?? sale)[name]?.quantity ?? 0);
+  const figure = (name) => exact((refund ?? sale)[name].quantity);
   if (refund) {
     const warnings = [
       line("tillOwed", figure("owed")),

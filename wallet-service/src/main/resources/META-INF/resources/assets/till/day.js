@@ -40,7 +40,6 @@ export function dayOf(parts, counter) {
     pages = 1;
     refresh();
   });
-  // Midnight is sent as no value, which a replica of release 0.4 understands too.
   parts.hour.append(...Array.from({ length: 24 }, (_, hour) => new Option(say("tillFromHour", hour), hour || "")));
   parts.hour.value = localStorage.getItem(DAY_BEGINS) ?? "";
   parts.hour.addEventListener("change", () => {

@@ -97,7 +97,6 @@ async function cancel(request) {
     if (failure.code === "sale-failed") {
       return { state: "cancelled" };
     }
-    // A replica of release 0.4 undoes a sale only after it is final.
     const mayPass = !refusesContent(failure) || failure.code === "sale-pending";
     return { state: mayPass ? "cancelling" : "refused", failure };
   }

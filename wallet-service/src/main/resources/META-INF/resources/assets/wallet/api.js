@@ -125,8 +125,6 @@ export async function upload(path, form) {
 }
 
 async function ask(method, path, body, headers, millis, read) {
-  // During an upgrade, an older replica would ignore a filter and answer with other data.
-  const filtered = method === "GET" && /[?&](?!(?:limit|before)=)[^&]/.test(path);
   let answer, content;
   try {
     answer = await fetch(addressOf(path), {
@@ -144,9 +142,6 @@ async function ask(method, path, body, headers, millis, read) {
   }
   if (!answer.ok) {
     throw new Problem(answer.status, readProblem(content));
-  }
-  if (filtered && !answer.headers.get("Preference-Applied")?.includes("handling=strict")) {
-    throw new NoAnswer("the wallet did not confirm the parameters");
   }
   if (method !== "GET") {
     dispatchEvent(new Event("wallet-changed"));

@@ -49,10 +49,6 @@ export async function readTable(path, text, { kind, symbol }) {
     return { problem: tell(table.fault) };
   }
   const { lines, total, titles, columns, ignoredColumns } = table;
-  if (!titles) {
-    // An older replica does not tell which lines it has skipped.
-    return { problem: say("payoutUpgrading") };
-  }
   await learnTexts([...lines.concat(total ?? []).map(({ recipient }) => recipient), ...titles.flatMap(({ cells }) => cells)]);
   // Only the page knows the names. A line that pays one is neither a title nor the total.
   const above = titles.find(({ cells }) => cells.some(isName));

@@ -1,20 +1,19 @@
 package dev.rensa.wallet.sheet;
 
-import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.Map;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class WrittenAmountTest {
 
     @ParameterizedTest
-    @CsvSource({"PROGRAM, 3 coins, 300", "PROGRAM, 3 mon, 3", "COMMAND, 3 coins, 300"})
-    void shouldKeepTheReleasedUnitsInThePayoutOfAnAsset(TableForm.Sender sender, String cell, String units) {
-        TableForm form = new TableForm(TableKind.ASSET, "GIFT", 2, sender, Map.of());
+    @ValueSource(strings = {"3 coins", "3 mon"})
+    void shouldRefuseTheUnitsOfCoinsInThePayoutOfAnAsset(String cell) {
+        TableForm form = new TableForm(TableKind.ASSET, "GIFT", 2, TableForm.Sender.PROGRAM, Map.of());
 
-        WrittenAmount read = WrittenAmount.read(cell, new Sheet.Column("amount", Columns.AMOUNT, ""), form, true);
-
-        assertThat(read.units(2)).isEqualByComparingTo(units);
+        assertThatThrownBy(() -> WrittenAmount.read(cell, new Sheet.Column("amount", Columns.AMOUNT, ""), form, true))
+                .hasMessageContaining("in a table of GIFT: remove the unit");
     }
 }

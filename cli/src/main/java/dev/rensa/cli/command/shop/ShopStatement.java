@@ -38,8 +38,8 @@ public record ShopStatement(Asset asset, String address, PeriodOptions.Days days
 
     private static final int JSON_ROWS = 10_000;
 
-    /** The sum can still be shown after these refusals. An older wallet service lacks the route. */
-    private static final Set<String> WITHOUT_TABLE = Set.of("shop-is-issuer", "too-many-rows", "not-found");
+    /** The sum can still be shown after these refusals. */
+    private static final Set<String> WITHOUT_TABLE = Set.of("shop-is-issuer", "too-many-rows");
 
     private static final Map<String, String> MARKS = Map.of(
             "above-sale", "exceeds its sale",

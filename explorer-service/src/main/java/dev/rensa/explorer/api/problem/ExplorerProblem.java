@@ -46,8 +46,7 @@ public enum ExplorerProblem implements ProblemCode {
     UNKNOWN_TRANSACTION(404),
 
     LAB_OFF(409),
-    /** No call answers with this code. It stays because the released API lists it. */
-    NODE_TOO_OLD(409),
+
     /** The story has not started, is running a step, or has ended. */
     NO_STEP(409),
     NO_TEST_COINS(409),

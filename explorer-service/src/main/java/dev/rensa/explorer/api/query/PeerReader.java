@@ -97,11 +97,9 @@ public class PeerReader {
     private static List<FoundPeers> bySources(Peers report, Names known) {
         Map<List<String>, List<NodeRef>> groups = new TreeMap<>(Comparator.comparing(Object::toString));
         for (PeerView peer : report.connected()) {
-            List<String> said = peer.foundBy();
-            if (said != null) {
-                groups.computeIfAbsent(SOURCES.stream().filter(said::contains).toList(), _ -> new ArrayList<>())
-                        .add(known.of(peer.nodeKey()));
-            }
+            groups.computeIfAbsent(
+                            SOURCES.stream().filter(peer.foundBy()::contains).toList(), _ -> new ArrayList<>())
+                    .add(known.of(peer.nodeKey()));
         }
         return groups.entrySet().stream()
                 .map(group -> new FoundPeers(

@@ -17,15 +17,10 @@ public final class WalletUnavailableException extends RensaException {
      * @param code the problem code of the last answer, or an empty text
      */
     public WalletUnavailableException(String message, String code, @Nullable Throwable cause) {
-        this(message, code, cause, Duration.ZERO);
+        this(message, message, code, cause, Duration.ZERO);
     }
 
-    /** Creates one with the pause that the last answer asked for. */
-    public WalletUnavailableException(String message, String code, @Nullable Throwable cause, Duration retryAfter) {
-        this(message, message, code, cause, retryAfter);
-    }
-
-    /** Creates one whose message names the call as well as the reason. */
+    /** Creates one whose message names the call as well as the reason, with the pause that the last answer asked for. */
     public WalletUnavailableException(
             String message, String reason, String code, @Nullable Throwable cause, Duration retryAfter) {
         super(message, cause);

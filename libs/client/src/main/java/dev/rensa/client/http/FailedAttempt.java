@@ -84,13 +84,6 @@ final class FailedAttempt extends Exception {
                 message, new RefusalException(status, "", message, -1), "", false, false, Duration.ZERO);
     }
 
-    /** A success that may have ignored a filter. During an upgrade, the next attempt may reach a newer replica. */
-    static FailedAttempt unconfirmed(URI base) {
-        String message = base + " did not confirm the parameters: the wallet is older than this library,"
-                + " or a proxy removes the header Prefer or Preference-Applied";
-        return new FailedAttempt(message, null, "", false, true, Duration.ZERO);
-    }
-
     /** An answer with another status than 2xx. */
     static FailedAttempt answered(int status, HttpHeaders headers, byte[] body) {
         RefusalException problem = problem(status, body);

@@ -7,7 +7,6 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** An immutable request to the wallet. */
@@ -17,9 +16,6 @@ public final class HttpCall {
     static final String EVENT_STREAM = "text/event-stream";
 
     private static final String IDEMPOTENCY_KEY = "Idempotency-Key";
-
-    /** A parameter besides those of paging and events, which every version of the wallet knows. */
-    private static final Pattern NEWER_PARAMETER = Pattern.compile("[?&](?!(?:limit|before|types|wallet)=)");
 
     final String method;
     final String target;
@@ -138,11 +134,6 @@ public final class HttpCall {
     public String toString() {
         int query = target.indexOf('?');
         return method + " " + (query < 0 ? target : target.substring(0, query));
-    }
-
-    /** Whether an older wallet could ignore a parameter, and answer with other data than was asked for. */
-    boolean needsStrictHandling() {
-        return onlyReads() && NEWER_PARAMETER.matcher(target).find();
     }
 
     boolean asksForEvents() {

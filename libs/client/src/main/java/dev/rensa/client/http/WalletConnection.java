@@ -23,7 +23,6 @@ import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Sends HTTP calls to one wallet service, and retries a failed call where a retry is safe. Thread-safe. */
@@ -277,18 +276,9 @@ public final class WalletConnection implements AutoCloseable {
             return Optional.empty();
         }
         String type = head.headers().firstValue("Content-Type").orElse("");
-        if (call.asksForEvents() && !type.split(";", -1)[0].strip().equalsIgnoreCase(HttpCall.EVENT_STREAM)) {
-            return Optional.of(FailedAttempt.noEventStream(base, head.statusCode()));
-        }
-        return call.needsStrictHandling() && !wasStrict(head.headers())
-                ? Optional.of(FailedAttempt.unconfirmed(base))
+        return call.asksForEvents() && !type.split(";", -1)[0].strip().equalsIgnoreCase(HttpCall.EVENT_STREAM)
+                ? Optional.of(FailedAttempt.noEventStream(base, head.statusCode()))
                 : Optional.empty();
-    }
-
-    private static boolean wasStrict(HttpHeaders headers) {
-        return headers.allValues("Preference-Applied").stream()
-                .flatMap(header -> Stream.of(header.split(",", -1)))
-                .anyMatch(preference -> preference.strip().equalsIgnoreCase(STRICT));
     }
 
     private HttpRequest request(HttpCall call) {

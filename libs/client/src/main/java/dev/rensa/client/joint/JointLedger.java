@@ -98,7 +98,7 @@ public final class JointLedger implements AutoCloseable {
     }
 
     private static long rules(JsonObject status) {
-        return status.findObject("ledger").map(ledger -> ledger.number("rules")).orElse(1L);
+        return status.object("ledger").number("rules");
     }
 
     @Override

@@ -52,12 +52,12 @@ public record AssetReport(JsonObject json) {
 
     /** What was refunded in the period, also for earlier sales. */
     public Quantity refunded() {
-        return quantityOrZero(json, "refunded");
+        return quantity(json, "refunded");
     }
 
     /** What was revoked in the period, also of earlier issues. */
     public Quantity revoked() {
-        return quantityOrZero(json, "revoked");
+        return quantity(json, "revoked");
     }
 
     /** What expired in the period. */
@@ -85,7 +85,7 @@ public record AssetReport(JsonObject json) {
         return byShop("revoked");
     }
 
-    /** Whether these two have all that shops have given and taken back. It is false with services of release 0.4. */
+    /** Whether these two have all that shops have given and taken back. */
     public boolean hasAllIssues() {
         return json.flag("issuesComplete");
     }
@@ -97,18 +97,13 @@ public record AssetReport(JsonObject json) {
 
     /** The part of the refunds that {@link #refundsByShop()} lacks. */
     public Quantity unlistedRefunds() {
-        return quantityOrZero(json, "unlistedRefunds");
+        return quantity(json, "unlistedRefunds");
     }
 
     private Map<String, Quantity> byShop(String field) {
         Map<String, Quantity> shops = new LinkedHashMap<>();
-        json.list("shops", shop -> shop).forEach(shop -> shops.put(shop.text("shop"), quantityOrZero(shop, field)));
+        json.list("shops", shop -> shop).forEach(shop -> shops.put(shop.text("shop"), quantity(shop, field)));
         return Collections.unmodifiableMap(shops);
-    }
-
-    /** Wallets before release 0.4 have no fields for refunds. */
-    private Quantity quantityOrZero(JsonObject owner, String field) {
-        return quantity(owner.has(field) ? owner : owner.with(field, 0), field);
     }
 
     private Quantity quantity(JsonObject owner, String field) {

@@ -10,7 +10,7 @@ import java.util.Optional;
  * @param json the wallet's whole answer
  */
 public record KeyedRequest(JsonObject json) {
-    /** The requests on the first page of a search by {@code Where.idempotencyKey}. Wallets up to 0.7 report none. */
+    /** The requests on the first page of a search by {@code Where.idempotencyKey}. */
     public static List<KeyedRequest> in(Page<Payment> page) {
         return page.json().list("requests", KeyedRequest::new);
     }

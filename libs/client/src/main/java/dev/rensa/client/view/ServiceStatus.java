@@ -20,18 +20,17 @@ public record ServiceStatus(JsonObject json) {
 
     /** Whether it accepts payments, and they become final. During a standstill it is ready, but cannot pay. */
     public boolean canPay() {
-        // Wallets of 0.7 and earlier report no obstacles.
-        return isReady() && obstacles().isEmpty() && !json.has("standstill");
+        return obstacles().isEmpty();
     }
 
     /** The codes of the reasons why it cannot pay, such as {@code vault-locked}. */
     public List<String> obstacles() {
-        return json.has("obstacles") ? json.list("obstacles", each -> each.text("code")) : List.of();
+        return json.list("obstacles", each -> each.text("code"));
     }
 
     /** Whether it has a usable node. */
     public boolean hasNode() {
-        return json.has("obstacles") ? !obstacles().contains("no-node") : isReady();
+        return !obstacles().contains("no-node");
     }
 
     /** The name of the network; empty until a node has answered. */

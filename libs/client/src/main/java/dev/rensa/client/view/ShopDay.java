@@ -48,22 +48,17 @@ public record ShopDay(Page<ShopSale> sales) {
 
     /** The earned points that refunds could not take back, less the debts that were settled. */
     public Quantity kept() {
-        return totalOrZero("kept");
+        return total("kept");
     }
 
     /** What cards still owe, from sales of any day. */
     public Quantity owed() {
-        return totalOrZero("owed");
+        return total("owed");
     }
 
     /** The points that paid sales of any day have not given yet. */
     public Quantity promised() {
-        return totalOrZero("promised");
-    }
-
-    /** A wallet of release 0.4 lacks some fields. */
-    private Quantity totalOrZero(String field) {
-        return json().object("totals").has(field) ? total(field) : Quantity.of(0, json().text("symbol"));
+        return total("promised");
     }
 
     private Quantity total(String field) {

@@ -53,17 +53,17 @@ public record ShopRefund(JsonObject json) {
 
     /** The part of {@link #kept} that the card's next points pay back. */
     public Quantity owed() {
-        return sale().quantityOrZero(refund(), "owed");
+        return sale().quantity(refund(), "owed");
     }
 
     /** What the card has lost at the same time for the debts of other sales. */
     public Quantity settled() {
-        return sale().quantityOrZero(refund(), "settled");
+        return sale().quantity(refund(), "settled");
     }
 
     /** The part of {@link #refunded} that the card does not get, because its expiry date has passed. */
     public Quantity expired() {
-        return sale().quantityOrZero(refund(), "expired");
+        return sale().quantity(refund(), "expired");
     }
 
     /** Whether it had been asked for before, so that nothing new was returned. */

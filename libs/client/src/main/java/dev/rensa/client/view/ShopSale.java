@@ -60,7 +60,7 @@ public record ShopSale(JsonObject json) {
 
     /** The earned points that a refund could not take back, and that the card still owes. */
     public Quantity owed() {
-        return quantityOrZero(json, "owed");
+        return quantity(json, "owed");
     }
 
     /** Whether nothing is left to undo. */
@@ -88,11 +88,6 @@ public record ShopSale(JsonObject json) {
     /** Whether it was undone while it waited. The card keeps its points, or the wallet returns them by itself. */
     public boolean isCancelled() {
         return json.flag("cancelled");
-    }
-
-    /** For a field that older wallets lack. */
-    Quantity quantityOrZero(JsonObject parent, String field) {
-        return parent.has(field) ? quantity(parent, field) : Quantity.of(0, json.text("symbol"));
     }
 
     Quantity quantity(JsonObject parent, String field) {

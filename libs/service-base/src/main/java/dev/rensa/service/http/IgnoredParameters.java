@@ -35,7 +35,7 @@ final class IgnoredParameters {
         boolean isStrict = PreferHeader.isStrict(context.request());
         if (ignored.isEmpty()) {
             if (isStrict) {
-                // An older version ignores the preference too, so a client needs this confirmation.
+                // The library and the pages of release 0.8 refuse a filtered list without this confirmation.
                 PreferHeader.confirm(context.request(), PreferHeader.STRICT);
             }
             return;

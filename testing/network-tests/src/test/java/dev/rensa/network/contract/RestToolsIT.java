@@ -174,13 +174,6 @@ class RestToolsIT {
         assertThat(generated.get(prefix(service) + "/events").text()).contains("id:", "event:position", "data:{}");
     }
 
-    @Test
-    void shouldSendReleasedLibrariesNoDataButEvents() {
-        PlainHttp library = http(WALLET).with("Accept", "text/event-stream, application/problem+json");
-
-        assertThat(library.get("/events").text()).contains("id:").doesNotContain("data:");
-    }
-
     @ParameterizedTest
     @MethodSource("services")
     void shouldServeOnlyPermittedOrigins(DescribedService service) {

@@ -187,7 +187,7 @@ public class AssetResource {
     @Operation(summary = "Lists what each shop, or one shop, is owed for a period after refunds")
     @APIResponse(responseCode = "200", description = "A page of the sums")
     @APIResponse(responseCode = "404", description = "unknown-asset")
-    @APIResponse(responseCode = "409", description = "no-assets or node-too-old")
+    @APIResponse(responseCode = "409", description = "no-assets")
     @RecoveryNeeds({})
     public ShopsPage listAssetShops(
             @PathParam("asset") @NodeParameters.AssetName String asset,

@@ -6,10 +6,8 @@ import dev.rensa.protocol.api.TextFormats;
 import dev.rensa.protocol.api.hold.HoldQuery;
 import dev.rensa.protocol.api.route.HoldApi;
 import dev.rensa.protocol.asset.AssetId;
-import dev.rensa.protocol.block.RulesVersion;
 import dev.rensa.protocol.crypto.Hash;
 import dev.rensa.protocol.crypto.PublicKey;
-import dev.rensa.protocol.transaction.HoldTerms;
 import dev.rensa.protocol.verdict.RejectionReason;
 import dev.rensa.service.http.ProblemException;
 import dev.rensa.wallet.api.common.AssetLookup;
@@ -32,8 +30,6 @@ import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.MediaType;
-import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.eclipse.microprofile.openapi.annotations.Operation;
@@ -112,9 +108,6 @@ public class HoldListResource {
                 : asset.equals(HoldApi.COINS)
                         ? AssetId.ZERO
                         : lookup.definition(asset).id();
-        if (!existNow()) {
-            return new HoldViews.WalletHoldPage(List.of(), null, 0);
-        }
         Holds.Page page = holds.page(
                 direction.equals("incoming") ? new HoldQuery(other, own, only) : new HoldQuery(own, other, only),
                 after,
@@ -134,18 +127,13 @@ public class HoldListResource {
             @PathParam("id") String id, @PathParam("holdId") @NodeParameters.HoldId String holdId) {
         Set<PublicKey> own =
                 wallets.wallet(id).accounts().stream().map(Account::key).collect(Collectors.toSet());
-        Optional<HoldTerms> open = existNow() ? holds.find(Hash.fromHex(holdId)) : Optional.empty();
-        return open.filter(terms -> own.contains(terms.payer()) || own.contains(terms.payee()))
+        return holds.find(Hash.fromHex(holdId))
+                .filter(terms -> own.contains(terms.payer()) || own.contains(terms.payee()))
                 .map(shown()::hold)
                 .orElseThrow(() -> new ProblemException(Problem.of(
                         404,
                         RejectionReason.UNKNOWN_HOLD.code(),
                         "this wallet has no open hold with this id: it was taken, released or never placed")));
-    }
-
-    /** The nodes of earlier releases have no routes for holds. */
-    private boolean existNow() {
-        return assets.rules(RulesVersion.HOLDS) >= RulesVersion.HOLDS;
     }
 
     private HoldPresenter shown() {

@@ -21,7 +21,6 @@ import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.sse.OutboundSseEvent;
 import jakarta.ws.rs.sse.Sse;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.regex.Pattern;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.media.Content;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
@@ -34,10 +33,6 @@ import org.jspecify.annotations.Nullable;
 @Path("/events")
 @Tag(name = "events")
 public class EventsResource {
-    /** The Java library sends this. Up to 0.5 it takes all data for a payment's event, so its heartbeats are comments. */
-    private static final Pattern LIBRARY_ACCEPT = Pattern.compile("text/event-stream, ?application/problem\\+json");
-
-    private static final String LIBRARY_HEARTBEAT = "events follow";
     private static final String NO_BUFFERING = "X-Accel-Buffering";
 
     private final StreamFilters filters;
@@ -78,7 +73,6 @@ public class EventsResource {
     @RecoveryNeeds(NOT_FOUND)
     public Multi<OutboundSseEvent> streamEvents(
             @Context Sse sse,
-            @Context HttpHeaders headers,
             @Context HttpServerResponse response,
             @QueryParam("wallet") @Nullable String wallet,
             @QueryParam("transfer") @Nullable String transfer,
@@ -100,41 +94,35 @@ public class EventsResource {
             @HeaderParam("Last-Event-ID") @Nullable String lastId) {
         TransferFeed.Filter filter = filters.read(wallet, transfer, types);
         String place = lastId == null ? after : lastId;
-        boolean isLibrary = LIBRARY_ACCEPT
-                .matcher(String.valueOf(headers.getHeaderString(HttpHeaders.ACCEPT)))
-                .matches();
         EventPosition start = place == null ? streams.now() : EventPosition.of(place);
         Multi<TransferStreams.Line> lines = streams.open(filter, start, caller.session());
         if (place == null) {
-            greet(response, start, isLibrary);
+            greet(response, start);
             // The first line repeats the greeting, unless it is a gap.
             AtomicBoolean isFirst = new AtomicBoolean(true);
             lines = lines.filter(line -> !isFirst.getAndSet(false) || line.gap());
         }
-        return lines.map(line -> write(sse, line, isLibrary));
+        return lines.map(line -> write(sse, line));
     }
 
     /**
      * Sends the first id in one write with the headers. Quarkus would send the headers alone. A client that lost its
      * connection after them would have no id to resume from, and miss the payments until it reconnects.
      */
-    private static void greet(HttpServerResponse response, EventPosition start, boolean isLibrary) {
-        String heartbeat = isLibrary ? ":" + LIBRARY_HEARTBEAT : "event:position\ndata:{}";
+    private static void greet(HttpServerResponse response, EventPosition start) {
         var _ = response.setChunked(true)
                 .putHeader(HttpHeaders.CONTENT_TYPE, MediaType.SERVER_SENT_EVENTS)
                 .putHeader(NO_BUFFERING, "no")
-                .write("id:" + start + "\n" + heartbeat + "\n\n");
+                .write("id:" + start + "\nevent:position\ndata:{}\n\n");
     }
 
-    private OutboundSseEvent write(Sse sse, TransferStreams.Line line, boolean isLibrary) {
+    private OutboundSseEvent write(Sse sse, TransferStreams.Line line) {
         String id = line.place().toString();
         if (line.gap()) {
             return SseMessage.gap(id, EventViews.GAP).toEvent(sse);
         }
         if (line.notice() == null) {
-            return isLibrary
-                    ? sse.newEventBuilder().id(id).comment(LIBRARY_HEARTBEAT).build()
-                    : SseMessage.heartbeat(id).toEvent(sse);
+            return SseMessage.heartbeat(id).toEvent(sse);
         }
         return sse.newEventBuilder()
                 .id(id)

@@ -31,8 +31,7 @@ import org.jspecify.annotations.Nullable;
  * Gives the page and the command line the rows of a table, which they show before they pay.
  * This is no part of the public API.
  *
- * <p>The command line of release 0.3 would drop last days and remarks without a word. So they need {@code Prefer:
- * preview=remarks}, {@code preview=page}, or {@code preview=customers} for a table of another system's customers.
+ * <p>The page sends {@code Prefer: preview=page}. {@code preview=customers} reads a table of another system's customers.
  */
 @Path("/wallets/{id}/previews/payouts")
 @RunOnVirtualThread
@@ -68,11 +67,7 @@ public class PayoutPreviewResource {
             @NotNull byte[] body) {
         lookup.wallet(id);
         String wish = PreferHeader.value(request, "preview").orElse("");
-        Sender sender = switch (wish) {
-            case "page" -> Sender.PAGE;
-            case "remarks", "customers" -> Sender.COMMAND;
-            default -> Sender.OLD_COMMAND;
-        };
+        Sender sender = wish.equals("page") ? Sender.PAGE : Sender.COMMAND;
         TableForm form = asset == null
                 ? TableForm.ofCoins(nodes.requireNetwork().coinSymbol(), sender)
                 : TableForm.ofAsset(assets.definition(asset), sender);

@@ -99,7 +99,9 @@ public record TablePreview(
 
     private static PreviewLine view(Sheet sheet, Sheet.Row row, PayoutReader.Line line) {
         String recipient = PayoutReader.recipient(row);
-        TableFault fault = line.problem() == null ? faultOf(sheet, row) : line.problem();
+        TableFault fault = line.problem() == null && sheet.form().kind() == TableKind.CUSTOMERS
+                ? faultOfCustomer(sheet, row)
+                : line.problem();
         if (fault != null) {
             return new PreviewLine(row.line(), recipient, null, null, null, null, null, fault.message(), fault);
         }
@@ -114,16 +116,6 @@ public record TablePreview(
                 row.cells().get(Columns.NAME),
                 null,
                 null);
-    }
-
-    private static @Nullable TableFault faultOf(Sheet sheet, Sheet.Row row) {
-        if (sheet.form().sender().showsRemarks()) {
-            return sheet.form().kind() == TableKind.CUSTOMERS ? faultOfCustomer(sheet, row) : null;
-        }
-        if (row.cells().containsKey(Columns.LAST_DAY)) {
-            return Kind.OTHER.fault("this version of the command line cannot pay an expiry date per line: upgrade it");
-        }
-        return PayoutReader.quantity(sheet, row).signum() == 0 ? Kind.OTHER.fault("the amount must be above 0") : null;
     }
 
     /** The customer becomes the reference of a wallet, and also its label if there is no name. */

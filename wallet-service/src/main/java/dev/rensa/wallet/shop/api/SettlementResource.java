@@ -84,7 +84,7 @@ public class SettlementResource {
     @Operation(summary = "Adds up the sales and refunds that a shop has received, and marks doubtful refunds")
     @APIResponse(responseCode = "200", description = "The sums of the period, and its newest rows")
     @APIResponse(responseCode = "404", description = "unknown-wallet, unknown-account or unknown-asset")
-    @APIResponse(responseCode = "409", description = "shop-is-issuer, no-assets or node-too-old")
+    @APIResponse(responseCode = "409", description = "shop-is-issuer or no-assets")
     @APIResponse(responseCode = "422", description = "too-many-rows")
     @RecoveryNeeds({})
     public SettlementViews.SettlementView getSettlement(
@@ -107,7 +107,7 @@ public class SettlementResource {
             description = "The rows, newest first, and their sum",
             content = @Content(mediaType = "text/csv", schema = @Schema(implementation = String.class)))
     @APIResponse(responseCode = "404", description = "unknown-wallet, unknown-account or unknown-asset")
-    @APIResponse(responseCode = "409", description = "shop-is-issuer, no-assets or node-too-old")
+    @APIResponse(responseCode = "409", description = "shop-is-issuer or no-assets")
     @APIResponse(responseCode = "422", description = "too-many-rows")
     @RecoveryNeeds({})
     public Response getSettlementCsv(

@@ -36,8 +36,8 @@ class PayoutPreviewTest {
 
     @Test
     void shouldGiveNoAmountToARowThatCannotBePaid() {
-        assertThat(preview("recipient;coins;fee\n;1;\na;0;\na;0.000000001;\na;;\na;1;0.5\n"))
-                .hasSize(5)
+        assertThat(preview("recipient;coins;fee\n;1;\na;0.000000001;\na;;\na;1;0.5\n"))
+                .hasSize(4)
                 .allMatch(line -> line.problem() != null && line.quantity() == null);
     }
 
@@ -45,8 +45,7 @@ class PayoutPreviewTest {
     void shouldReadTheExportOfAnotherSystemAndNameWhatItIgnores() {
         var preview = preview(
                 "Customer, March\n会員番号,氏名,残高,Visits,有効期限,備考2\n007,山田 花子,120,12,2027/3/31,x\n008,,0,1,,\n",
-                TableKind.CUSTOMERS,
-                true);
+                TableKind.CUSTOMERS);
 
         assertThat(preview.ignoredColumns()).containsExactly("Visits", "備考2");
         assertThat(preview.lines())
@@ -57,26 +56,16 @@ class PayoutPreviewTest {
 
     @Test
     void shouldNotLetANumberSpillIntoAnIgnoredColumn() {
-        assertThat(preview("recipient,quantity,rank,note\na,1,500\n", TableKind.ASSET, true)
+        assertThat(preview("recipient,quantity,rank,note\na,1,500\n", TableKind.ASSET)
                         .lines())
                 .singleElement()
                 .satisfies(line -> assertThat(line.problem()).contains("one number or two cells"));
     }
 
-    @Test
-    void shouldDropNothingForACommandLineThatShowsNoRemarks() {
-        assertThat(preview("recipient,quantity,Last day\na,1,2027-03-31\n", TableKind.ASSET, false)
-                        .lines())
-                .singleElement()
-                .satisfies(line -> assertThat(line.problem()).contains("upgrade"));
-        assertThatThrownBy(() -> preview("recipient,quantity,rank\na,1,gold\n", TableKind.ASSET, false))
-                .hasMessageContaining("unknown column `rank`");
-    }
-
     @ParameterizedTest
     @CsvFileSource(resources = "/dev/rensa/wallet/sheet/last-days.csv")
     void shouldReadALastDayOnlyIfItIsCertain(String cell, String meaning) {
-        PreviewLine line = preview("recipient;quantity;last_day\na;1;" + cell, TableKind.ASSET, true)
+        PreviewLine line = preview("recipient;quantity;last_day\na;1;" + cell, TableKind.ASSET)
                 .lines()
                 .getFirst();
 
@@ -224,12 +213,11 @@ class PayoutPreviewTest {
     }
 
     private static List<PreviewLine> preview(String table) {
-        return preview(table, TableKind.COINS, false).lines();
+        return preview(table, TableKind.COINS).lines();
     }
 
-    private static TablePreview preview(String table, TableKind kind, boolean remarks) {
-        Sender sender = remarks ? Sender.COMMAND : Sender.OLD_COMMAND;
-        return preview(table, new TableForm(kind, "RNS", Amount.COIN_DECIMALS, sender, Map.of()));
+    private static TablePreview preview(String table, TableKind kind) {
+        return preview(table, new TableForm(kind, "RNS", Amount.COIN_DECIMALS, Sender.COMMAND, Map.of()));
     }
 
     private static TablePreview preview(String table, TableForm form) {
