@@ -98,7 +98,7 @@ final class NetworkWatch implements NetworkReport {
                 peer.bytesIn(),
                 peer.bytesOut(),
                 peer.score(),
-                peer.encrypted(),
+                true,
                 foundBy,
                 node.names.listed(peer.info().key().key()).orElse(null));
     }

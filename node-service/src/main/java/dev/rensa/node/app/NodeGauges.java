@@ -163,12 +163,6 @@ final class NodeGauges {
     private void registerPeers(PeerTransport transport) {
         gauge("rensa.peers", "Connected nodes", () -> transport.links().size());
         gauge(
-                "rensa.peers.plain",
-                "Connected nodes whose link is not encrypted",
-                () -> transport.peers().stream()
-                        .filter(peer -> !peer.encrypted())
-                        .count());
-        gauge(
                 "rensa.peers.receiving",
                 "bytes",
                 "Size of the large messages from all peers that are being received or processed",

@@ -36,8 +36,8 @@ record JoinFailures(JoinText text) {
             case TLS_FAILED ->
                 failure(
                         ResultCode.TLS_FAILED,
-                        "makes no encrypted link: " + why.detail() + ". It may demand a certificate (rensa.peer.tls)"
-                                + " or run a release before 0.4, or another program has its port.");
+                        "makes no encrypted link: " + why.detail() + ". It may demand a certificate (rensa.peer.tls),"
+                                + " or another program has its port.");
             case SELF_CONNECTION ->
                 failure(ResultCode.FAILED, "has this node's own key. Each node needs a key of its own.");
             case PROTOCOL_VERSION_MISMATCH, UNKNOWN_VERSION -> tooNew();

@@ -70,7 +70,6 @@ final class Visit implements PeerEvents, AutoCloseable {
                 Runnable::run);
     }
 
-    /** TLS is required, because only then does the inviter's key authenticate its answers. */
     private static PeerTransportConfig settings(JoinText text, Optional<PeerTls> tls) {
         return new PeerTransportConfig(
                 PeerGroup.identify(text.network(), text.group()),
@@ -83,7 +82,6 @@ final class Visit implements PeerEvents, AutoCloseable {
                 Set.of(),
                 Block.MAX_TRANSACTION_BYTES,
                 tls,
-                true,
                 PeerLimits.DEFAULT);
     }
 

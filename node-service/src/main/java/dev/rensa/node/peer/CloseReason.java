@@ -36,11 +36,7 @@ final class CloseReason {
     /** The peer said goodbye. */
     Rejection farewell(Message message) {
         Rejection said = message instanceof Message.Goodbye(RejectionReason reason)
-                ? new Rejection(
-                        reason,
-                        reason == RejectionReason.TLS_FAILED
-                                ? "the peer refuses a connection without TLS"
-                                : "the peer said goodbye: " + reason.code())
+                ? new Rejection(reason, "the peer said goodbye: " + reason.code())
                 : new Rejection(RejectionReason.UNEXPECTED_MESSAGE, "expected a goodbye");
         theirs = said;
         return said;

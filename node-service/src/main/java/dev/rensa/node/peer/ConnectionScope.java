@@ -5,8 +5,8 @@ import dev.rensa.node.peer.link.PeerInfo;
 import dev.rensa.node.peer.message.Hello;
 import dev.rensa.node.peer.message.LocalTip;
 import dev.rensa.node.peer.message.PeerAddress;
-import dev.rensa.node.peer.tls.DowngradeMark;
 import dev.rensa.protocol.crypto.Bytes32;
+import dev.rensa.protocol.crypto.Hash;
 import dev.rensa.protocol.verdict.Fault;
 import dev.rensa.protocol.verdict.Rejection;
 import dev.rensa.protocol.verdict.RejectionReason;
@@ -48,7 +48,7 @@ record ConnectionScope(
     /**
      * A handshake with a fresh challenge.
      *
-     * @param binding what is unique to the TLS session, empty without TLS
+     * @param binding what is unique to the TLS session
      */
     Handshake handshake(PeerConnection link, ConnectionPurpose purpose, PeerAddress remote, byte[] binding) {
         byte[] challenge = new byte[Bytes32.LENGTH];
@@ -56,7 +56,7 @@ record ConnectionScope(
         Hello own = new Hello(
                 config.network(),
                 identity.nodeKey(),
-                DowngradeMark.on(challenge),
+                Hash.of(challenge),
                 config.isReachableFrom(remote.host()) ? listenPort.getAsInt() : 0,
                 config.advertisedHost(),
                 config.name(),
@@ -67,7 +67,7 @@ record ConnectionScope(
                 purpose != ConnectionPurpose.ACCEPTED,
                 own,
                 binding,
-                hello -> check(hello, purpose, remote).or(() -> checkDowngrade(hello, binding, remote)),
+                hello -> check(hello, purpose, remote),
                 key -> purpose == ConnectionPurpose.FEELER && !links.isReserved(key)
                         ? Optional.of(LinkTable.enough())
                         : links.checkProven(key, link));
@@ -111,16 +111,6 @@ record ConnectionScope(
                     "node key " + hello.nodeKey() + " is not on this node's allow-list"));
         }
         return Optional.empty();
-    }
-
-    /** P-23: two nodes that prefer TLS meet without it only if somebody between them has interfered. */
-    private Optional<Rejection> checkDowngrade(Hello hello, byte[] binding, PeerAddress remote) {
-        if (binding.length > 0 || !DowngradeMark.isOn(hello.challenge())) {
-            return Optional.empty();
-        }
-        String detail = remote + " knows TLS, but the connection has none; something between the nodes may suppress it";
-        log.warn(() -> "refused a plain link: " + detail);
-        return Optional.of(new Rejection(RejectionReason.TLS_FAILED, detail));
     }
 
     /**

@@ -75,7 +75,7 @@ public final class Handshake {
      * Starts a handshake.
      *
      * @param dialed whether this side made the connection
-     * @param binding what is unique to the TLS session, the same on both sides; empty without TLS
+     * @param binding what is unique to the TLS session, the same on both sides
      * @param checkHello rejects a hello from another network, from this node or with a key that is not allowed
      * @param checkProven may reject a node whose key is proved; called by the dialer before it proves its own
      */

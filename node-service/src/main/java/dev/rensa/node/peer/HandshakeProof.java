@@ -9,9 +9,8 @@ import dev.rensa.protocol.crypto.Signature;
  * The signature with which a node proves that it holds its node key. It covers both hellos, including the challenges
  * (against replay), the network and both node keys. It also covers the signer's role (against reflection).
  *
- * <p>With TLS it covers the session's exported key too (RFC 9266), so a man in the middle cannot forward proofs between
- * sessions. Without TLS it authenticates the keys but not the connection: a man in the middle can forward the handshake
- * unchanged and then read and alter the traffic.
+ * <p>It covers the TLS session's exported key too (RFC 9266), so a man in the middle cannot forward proofs between
+ * sessions.
  */
 final class HandshakeProof {
 
@@ -23,7 +22,7 @@ final class HandshakeProof {
 
     private HandshakeProof() {}
 
-    /** The signer's proof over the bodies of both hellos and the binding of their TLS session, empty without one. */
+    /** The signer's proof over the bodies of both hellos and the binding of their TLS session. */
     static Signature sign(
             NodeIdentity signer, boolean signerDialed, byte[] dialerHello, byte[] listenerHello, byte[] binding) {
         return signer.sign(message(signerDialed, dialerHello, listenerHello, binding));

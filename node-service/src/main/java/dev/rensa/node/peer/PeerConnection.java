@@ -44,7 +44,6 @@ final class PeerConnection implements PeerLink, MessageDelivery.Receiver {
     private final NetSocket socket;
     private final Context context;
     private final boolean dialed;
-    private final boolean encrypted;
     private final PeerAddress remoteAddress;
     private final Handshake handshake;
     private final InboundFrames inboundFrames;
@@ -67,14 +66,13 @@ final class PeerConnection implements PeerLink, MessageDelivery.Receiver {
     private volatile long connectedSinceMillis;
     private volatile long connectedSinceNanos;
 
-    /** Takes an open connection; {@code binding} is unique to its TLS session, empty without one. */
+    /** Takes an open connection; {@code binding} is unique to its TLS session. */
     PeerConnection(
             ConnectionScope scope, NetSocket socket, Context context, ConnectionPurpose purpose, byte[] binding) {
         this.scope = scope;
         this.socket = socket;
         this.context = context;
         this.dialed = purpose != ConnectionPurpose.ACCEPTED;
-        this.encrypted = binding.length > 0;
         this.remoteAddress = ConnectionScope.addressOf(socket);
         PeerLimits limits = scope.limits();
         this.watch =
@@ -134,7 +132,6 @@ final class PeerConnection implements PeerLink, MessageDelivery.Receiver {
     PeerStatus status() {
         return new PeerStatus(
                 info(),
-                encrypted,
                 connectedSinceMillis,
                 heartbeat.latencyMillis(),
                 bytesIn,

@@ -7,7 +7,6 @@ import java.util.OptionalDouble;
  * The current statistics of a connection.
  *
  * @param info what the peer said in the handshake
- * @param encrypted whether the connection uses TLS
  * @param connectedSinceMillis since 1970-01-01 UTC
  * @param latencyMillis last round trip of a ping, empty before the first
  * @param queuedBytes waiting to be sent
@@ -15,7 +14,6 @@ import java.util.OptionalDouble;
  */
 public record PeerStatus(
         PeerInfo info,
-        boolean encrypted,
         long connectedSinceMillis,
         OptionalDouble latencyMillis,
         long bytesIn,

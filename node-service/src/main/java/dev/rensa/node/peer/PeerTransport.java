@@ -7,7 +7,6 @@ import dev.rensa.node.peer.link.PeerLink;
 import dev.rensa.node.peer.message.LocalTip;
 import dev.rensa.node.peer.message.NodeKey;
 import dev.rensa.node.peer.message.PeerAddress;
-import dev.rensa.node.peer.tls.ChannelBinding;
 import dev.rensa.node.peer.tls.TlsFailures;
 import dev.rensa.node.peer.tls.TlsSessions;
 import dev.rensa.protocol.verdict.Rejection;
@@ -147,8 +146,7 @@ public final class PeerTransport implements AutoCloseable {
                 new SendBudget(config.limits().sendBytes()),
                 new Traffic(),
                 log);
-        this.tls = new TlsSessions(
-                config.tls(), config.tlsRequired(), config.limits().handshakeTimeoutMillis());
+        this.tls = new TlsSessions(config.tls(), config.limits().handshakeTimeoutMillis());
         this.listening = new ListeningPort(
                 "rensa.peer.host=" + config.bindHost(),
                 config.bindPort(),
@@ -264,8 +262,8 @@ public final class PeerTransport implements AutoCloseable {
     }
 
     /**
-     * Connects and performs the handshake. The name lookup, each connection and each handshake have a timeout. An older
-     * node needs a second connection, without TLS. A failure is returned as a value, not thrown.
+     * Connects and performs the handshake. The name lookup, each connection and each handshake have a timeout. A
+     * failure is returned as a value, not thrown.
      */
     public CompletionStage<DialOutcome> dial(PeerAddress address) {
         Optional<Rejection> refusal = links.checkDialing();
@@ -304,7 +302,7 @@ public final class PeerTransport implements AutoCloseable {
 
     private CompletionStage<DialOutcome> dialAt(InetAddress host, PeerAddress address, ConnectionPurpose purpose) {
         Dial dial = new Dial(address, new InetSocketAddress(host, address.port()), purpose, new CompletableFuture<>());
-        connect(dial, true);
+        connect(dial);
         return dial.outcome();
     }
 
@@ -322,31 +320,23 @@ public final class PeerTransport implements AutoCloseable {
                 "the name " + address.host() + " was not resolved" + (cause == null ? "" : ": " + cause.getMessage()));
     }
 
-    private void connect(Dial dial, boolean withTls) {
+    private void connect(Dial dial) {
         // From another thread the socket could close before it has a close handler, and the dial would never end.
         vertx.runOnContext(_ -> client.connect(SocketAddress.inetSocketAddress(dial.place()))
-                .onSuccess(socket -> greet(socket, dial, withTls))
+                .onSuccess(socket -> greet(socket, dial))
                 .onFailure(e -> dial.outcome().complete(unreachable(dial.address(), e))));
     }
 
-    private void greet(NetSocket socket, Dial dial, boolean withTls) {
+    private void greet(NetSocket socket, Dial dial) {
         long openedNanos = System.nanoTime();
-        (withTls ? secure(socket, true) : Future.succeededFuture(ChannelBinding.NONE))
+        secure(socket, true)
                 .onSuccess(binding -> {
                     PeerConnection connection =
                             new PeerConnection(scope, socket, vertx.getOrCreateContext(), dial.purpose(), binding);
                     connection.outcome().thenAccept(dial.outcome()::complete);
                     connection.start(millisSince(openedNanos));
                 })
-                .onFailure(e -> {
-                    if (tls.mayDialPlain(e)) {
-                        // Anybody can forge that answer. The plain handshake then fails by P-23.
-                        socket.close();
-                        connect(dial, false);
-                    } else {
-                        dial.outcome().complete(refused(tlsFailed(socket, e)));
-                    }
-                });
+                .onFailure(e -> dial.outcome().complete(refused(tlsFailed(socket, e))));
     }
 
     /** Begins TLS, and returns the channel binding. */

@@ -22,7 +22,6 @@ import java.util.Set;
  * @param maxBlockBytes maximum number of bytes of transactions a block of the network may have; longer answers are
  *     refused unread
  * @param tls the certificate authority; empty: the node keys alone authenticate TLS
- * @param tlsRequired whether older nodes without TLS are refused; with an authority they always are
  */
 public record PeerTransportConfig(
         BlockHash network,
@@ -35,7 +34,6 @@ public record PeerTransportConfig(
         Set<NodeKey> allowedKeys,
         int maxBlockBytes,
         Optional<PeerTls> tls,
-        boolean tlsRequired,
         PeerLimits limits) {
 
     /**

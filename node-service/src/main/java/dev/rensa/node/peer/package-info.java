@@ -7,10 +7,6 @@
 /// **The node keys authenticate TLS.** The JDK's TLS knows no BIP-340 keys. A listener therefore shows a
 /// throwaway certificate, and both node keys then sign the session. An authority is an additional check.
 ///
-/// **Only older nodes get a plain link.** They answer TLS with a plain goodbye, and the dialer then connects
-/// again. Anybody can forge that goodbye, so each newer node marks its signed hello, and refuses a marked
-/// hello without TLS.
-///
 /// **TLS starts on open connections.** A TLS server of Vert.x reports a connection only after the TLS
 /// handshake, so half-open connections could not be counted. The handshake's proofs cover the keying material
 /// that the TLS session exports (RFC 9266). A relay, even with a trusted certificate, cannot forward the

@@ -229,7 +229,6 @@ class MeshTest {
                     Set.of(),
                     1 << 20,
                     Optional.empty(),
-                    true,
                     LIMITS);
             LocalTip tip = new LocalTip(0, PeerNode.NETWORK, Work.ZERO);
             AddressBook book = AddressBook.open(Files.createDirectories(directory.resolve("node-" + key)), clock);

@@ -237,7 +237,6 @@ class JoinCommandTest {
                 Set.of(),
                 genesis.maxBlockBytes(),
                 Optional.empty(),
-                false,
                 PeerNode.LIMITS);
         Timers timers = (millis, task) -> {
             var scheduled = writer.schedule(task, millis, TimeUnit.MILLISECONDS);

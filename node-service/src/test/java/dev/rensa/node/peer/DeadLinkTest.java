@@ -61,7 +61,7 @@ class DeadLinkTest {
     private Wire connect(String agent) throws IOException {
         node.stopClock();
         Wire wire = new Wire(node);
-        wire.shakeHands(Wire.handshake(2, true, ChannelBinding.NONE, agent));
+        wire.shakeHands(wire.handshake(2, agent));
         assertThat(MessageCodec.decode(wire.payload())).isInstanceOf(Message.Ping.class);
         return wire;
     }

@@ -3,7 +3,6 @@ package dev.rensa.node.peer;
 import dev.rensa.node.fuzz.FuzzCheck;
 import dev.rensa.node.peer.message.Hello;
 import dev.rensa.node.peer.message.LocalTip;
-import dev.rensa.node.peer.tls.ChannelBinding;
 import dev.rensa.protocol.codec.MalformedException;
 import dev.rensa.protocol.crypto.Hash;
 import dev.rensa.protocol.crypto.PrivateKey;
@@ -28,7 +27,7 @@ public final class HandshakeFuzz {
 
     private static void shake(boolean dialed, byte[] payloads) {
         Handshake handshake = new Handshake(
-                IDENTITY, dialed, hello(), ChannelBinding.NONE, hello -> Optional.empty(), key -> Optional.empty());
+                IDENTITY, dialed, hello(), new byte[Hash.LENGTH], hello -> Optional.empty(), key -> Optional.empty());
         try {
             for (int at = 0; at + 2 < payloads.length; ) {
                 int length = 1 + (((payloads[at] & 0xff) << 8) | (payloads[at + 1] & 0xff));

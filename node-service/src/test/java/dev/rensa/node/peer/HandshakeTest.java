@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import dev.rensa.node.peer.message.Hello;
 import dev.rensa.node.peer.message.LocalTip;
-import dev.rensa.node.peer.tls.ChannelBinding;
 import dev.rensa.protocol.codec.MalformedException;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.Hash;
@@ -47,12 +46,14 @@ class HandshakeTest {
             "",
             TIP);
 
+    private static final byte[] BINDING = HEX.parseHex("55".repeat(32));
+
     private Optional<Rejection> listenersVerdict = Optional.empty();
     private Optional<Rejection> dialersVerdict = Optional.empty();
-    private final Handshake dialer = new Handshake(
-            PeerNode.identity(1), true, DIALER, ChannelBinding.NONE, _ -> Optional.empty(), _ -> dialersVerdict);
-    private final Handshake listener = new Handshake(
-            PeerNode.identity(2), false, LISTENER, ChannelBinding.NONE, _ -> listenersVerdict, _ -> Optional.empty());
+    private final Handshake dialer =
+            new Handshake(PeerNode.identity(1), true, DIALER, BINDING, _ -> Optional.empty(), _ -> dialersVerdict);
+    private final Handshake listener =
+            new Handshake(PeerNode.identity(2), false, LISTENER, BINDING, _ -> listenersVerdict, _ -> Optional.empty());
 
     @Test
     void shouldEndWithBothKeysProved() {
@@ -125,11 +126,9 @@ class HandshakeTest {
         assertThat(HEX.formatHex(LISTENER.toBytes())).isEqualTo(vectors.getProperty("hello-listener"));
         assertThat(Hello.decode(DIALER.toBytes())).isEqualTo(DIALER);
         assertThat(Hello.decode(LISTENER.toBytes())).isEqualTo(LISTENER);
-        assertThat(HEX.formatHex(
-                        HandshakeProof.message(true, DIALER.toBytes(), LISTENER.toBytes(), ChannelBinding.NONE)))
+        assertThat(HEX.formatHex(HandshakeProof.message(true, DIALER.toBytes(), LISTENER.toBytes(), BINDING)))
                 .isEqualTo(vectors.getProperty("message-dialer"));
-        assertThat(HEX.formatHex(
-                        HandshakeProof.message(false, DIALER.toBytes(), LISTENER.toBytes(), ChannelBinding.NONE)))
+        assertThat(HEX.formatHex(HandshakeProof.message(false, DIALER.toBytes(), LISTENER.toBytes(), BINDING)))
                 .isEqualTo(vectors.getProperty("message-listener"));
     }
 

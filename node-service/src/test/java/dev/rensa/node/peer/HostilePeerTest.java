@@ -14,6 +14,7 @@ import dev.rensa.node.peer.message.Wire;
 import dev.rensa.protocol.verdict.RejectionReason;
 import io.vertx.core.Vertx;
 import java.io.IOException;
+import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Collections;
@@ -98,7 +99,7 @@ class HostilePeerTest {
     @Test
     void shouldTolerateAPortProbe() throws IOException {
         for (int i = 0; i < 3 * BanList.BAD_HANDSHAKES_UNTIL_SLOWED; i++) {
-            new Wire(node).close();
+            new Socket(node.address().host(), node.address().port()).close();
         }
 
         assertThat(node.untold()).isZero();
@@ -118,8 +119,8 @@ class HostilePeerTest {
 
     @Test
     void shouldRefuseAKeyThatIsNotProved() throws IOException {
-        Handshake handshake = Wire.handshake(2);
         try (Wire wire = new Wire(node)) {
+            Handshake handshake = wire.handshake(2);
             wire.send(handshake.greeting());
             handshake.receive(wire.payload());
             byte[] proof = handshake.receive(wire.payload()).replies().getFirst();
@@ -135,8 +136,8 @@ class HostilePeerTest {
     /** The node's own proof, sent back, proves nothing: the roles differ. */
     @Test
     void shouldRefuseItsOwnProofReflected() throws IOException {
-        Handshake handshake = Wire.handshake(2);
         try (Wire wire = new Wire(node)) {
+            Handshake handshake = wire.handshake(2);
             wire.send(handshake.greeting());
             handshake.receive(wire.payload());
             byte[] theirProof = wire.payload();
@@ -150,9 +151,10 @@ class HostilePeerTest {
     /** A proof that was overheard is worth nothing on a connection with another challenge. */
     @Test
     void shouldRefuseAProofReplayed() throws IOException {
-        Handshake first = Wire.handshake(2);
+        Handshake first;
         byte[] overheard;
         try (Wire wire = new Wire(node)) {
+            first = wire.handshake(2);
             wire.send(first.greeting());
             first.receive(wire.payload());
             overheard = first.receive(wire.payload()).replies().getFirst();
@@ -171,7 +173,7 @@ class HostilePeerTest {
     @Test
     void shouldRefuseANodeThatClaimsItsOwnKey() throws IOException {
         try (Wire wire = new Wire(node)) {
-            wire.send(Wire.handshake(1).greeting());
+            wire.send(wire.handshake(1).greeting());
             wire.payload();
 
             assertThat(wire.goodbye()).isEqualTo(RejectionReason.SELF_CONNECTION);

@@ -124,20 +124,14 @@ public final class PeerNode implements PeerEvents, AutoCloseable {
             Set<NodeKey> allowed,
             Optional<PeerTls> tls,
             Place place) {
-        return start(vertx, key, network, Optional.empty(), limits, allowed, tls, false, place);
+        return start(vertx, key, network, Optional.empty(), limits, allowed, tls, place);
     }
 
     /** Starts a node of a group in the test network, which admits nodes without a group. */
     static PeerNode startAdmitting(Vertx vertx, int key, String group) {
         BlockHash network = PeerGroup.identify(NETWORK, Optional.of(group));
         Place place = new Place("127.0.0.1", 0, new HostLookups());
-        return start(vertx, key, network, Optional.of(NETWORK), LIMITS, Set.of(), Optional.empty(), false, place);
-    }
-
-    /** Starts a node of the test network that refuses plain links. */
-    public static PeerNode startRequiringTls(Vertx vertx, int key) {
-        Place place = new Place("127.0.0.1", 0, new HostLookups());
-        return start(vertx, key, NETWORK, Optional.empty(), LIMITS, Set.of(), Optional.empty(), true, place);
+        return start(vertx, key, network, Optional.of(NETWORK), LIMITS, Set.of(), Optional.empty(), place);
     }
 
     private static PeerNode start(
@@ -148,7 +142,6 @@ public final class PeerNode implements PeerEvents, AutoCloseable {
             PeerLimits limits,
             Set<NodeKey> allowed,
             Optional<PeerTls> tls,
-            boolean tlsRequired,
             Place place) {
         PeerTransportConfig config = new PeerTransportConfig(
                 network,
@@ -161,7 +154,6 @@ public final class PeerNode implements PeerEvents, AutoCloseable {
                 allowed,
                 MAX_BLOCK_BYTES,
                 tls,
-                tlsRequired,
                 limits);
         PeerNode node = new PeerNode(vertx, config, identity(key), place.names());
         node.transport.start().toCompletableFuture().join();

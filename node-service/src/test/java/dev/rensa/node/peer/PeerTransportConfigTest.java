@@ -30,7 +30,6 @@ class PeerTransportConfigTest {
                 Set.of(),
                 PeerNode.MAX_BLOCK_BYTES,
                 Optional.empty(),
-                false,
                 PeerNode.LIMITS);
 
         assertThat(config.isReachableFrom(peer)).isEqualTo(isReachable);

@@ -507,7 +507,6 @@ class PeerTransportTest {
                     Set.of(),
                     1 << 20,
                     Optional.empty(),
-                    false,
                     PeerNode.LIMITS);
             try (PeerTransport transport = new PeerTransport(
                     VERTX,

@@ -178,10 +178,6 @@ public interface NodeConfig {
     /** Encryption between nodes. The three files add a certificate authority to the check of the node keys. */
     interface Tls {
 
-        /** Whether plain links are refused. With a certificate they always are. */
-        @WithDefault("false")
-        boolean required();
-
         /**
          * PEM file of this node's certificate, with its chain. Set it together with the next two files. Peers then need
          * a certificate. A renewal needs no restart.

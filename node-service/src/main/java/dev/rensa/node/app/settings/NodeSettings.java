@@ -107,7 +107,6 @@ public final class NodeSettings {
                     allowedKeys(peer),
                     maxBlockBytes,
                     tls(peer),
-                    peer.tls().required() || config.membersFile().isPresent(),
                     PeerLimits.DEFAULT.withPeers(
                             peer.max(), Math.min(peer.max(), peer.maxOutbound()), peer.maxPerAddress()));
         } catch (IllegalArgumentException e) {

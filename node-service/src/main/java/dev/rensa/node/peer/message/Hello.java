@@ -22,7 +22,7 @@ import java.util.Optional;
  * </pre>
  *
  * @param network hash of block 0, or the value that {@code PeerGroup} derives from it
- * @param challenge fresh for every connection: 24 random bytes after the mark of P-23, or 32 from an older node
+ * @param challenge 32 bytes that are fresh for every connection
  * @param listenPort 0 if it does not listen
  * @param listenHost where others reach it; empty: at the address that the connection comes from
  */

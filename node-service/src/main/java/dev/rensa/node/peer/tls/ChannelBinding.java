@@ -8,9 +8,6 @@ import javax.net.ssl.SSLSession;
 /** A value that is unique to a TLS session and known only to its two ends: the exporter of RFC 9266. */
 public final class ChannelBinding {
 
-    /** Without TLS there is nothing to bind to. */
-    public static final byte[] NONE = {};
-
     private static final String LABEL = "EXPORTER-Channel-Binding";
 
     private ChannelBinding() {}

@@ -52,8 +52,8 @@ public final class TlsFailures {
         if (find(failure, ClosedChannelException.class) != null) {
             return new Rejection(RejectionReason.UNREACHABLE, "the peer closed the connection");
         }
-        if (isPlainPeer(failure)) {
-            return tls("the peer does not use TLS, but this node requires it (rensa.peer.tls)");
+        if (find(failure, NotSslRecordException.class) != null) {
+            return tls("the peer does not use TLS, so it is probably another program");
         }
         if (find(failure, CertificateExpiredException.class) != null) {
             return tls("the peer's certificate has expired: renew it");
@@ -72,10 +72,6 @@ public final class TlsFailures {
                 ? tls("the peer refuses this node's certificate (rensa.peer.tls.certificate) or its TLS settings: "
                         + message)
                 : tls("TLS with the peer failed: " + message);
-    }
-
-    static boolean isPlainPeer(Throwable failure) {
-        return find(failure, NotSslRecordException.class) != null;
     }
 
     /**

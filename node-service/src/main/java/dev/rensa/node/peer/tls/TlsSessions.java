@@ -1,14 +1,7 @@
 package dev.rensa.node.peer.tls;
 
-import dev.rensa.node.peer.message.Frames;
-import dev.rensa.node.peer.message.Message;
-import dev.rensa.protocol.verdict.RejectionReason;
 import dev.rensa.service.tls.PemFiles;
-import io.netty.buffer.Unpooled;
-import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelPipeline;
-import io.netty.handler.ssl.NotSslRecordException;
-import io.netty.handler.ssl.SslHandler;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.impl.ContextInternal;
@@ -38,21 +31,18 @@ public final class TlsSessions {
 
     private final Optional<CertifiedTls> certified;
     private final Engines engines;
-    private final boolean allowsPlain;
     private final long timeoutMillis;
 
     /**
      * Reads certificate, key and authorities, or makes a key.
      *
      * @param authority empty if the node keys alone authenticate the sessions
-     * @param required whether peers without TLS are refused; with an authority they always are
      * @param timeoutMillis from the beginning of TLS to its end
      * @throws IllegalArgumentException with a message that names the file
      */
-    public TlsSessions(Optional<PeerTls> authority, boolean required, long timeoutMillis) {
+    public TlsSessions(Optional<PeerTls> authority, long timeoutMillis) {
         this.certified = authority.map(CertifiedTls::new);
         this.engines = certified.<Engines>map(it -> it::engine).orElseGet(() -> new NodeKeyTls()::engine);
-        this.allowsPlain = authority.isEmpty() && !required;
         this.timeoutMillis = timeoutMillis;
     }
 
@@ -66,16 +56,11 @@ public final class TlsSessions {
         return certified.map(CertifiedTls::files);
     }
 
-    /** Whether a dial that failed so should be repeated without TLS, because the listener seems to be an older node. */
-    public boolean mayDialPlain(Throwable failure) {
-        return allowsPlain && TlsFailures.isPlainPeer(failure);
-    }
-
     /**
      * Starts TLS; to be called on the connection's event loop and context, before a byte has arrived.
      *
      * @return what the session is bound to ({@link ChannelBinding}), delivered on the same context and before what the
-     *     peer sent after its handshake; {@link ChannelBinding#NONE} for a permitted dialer without TLS
+     *     peer sent after its handshake
      */
     public Future<byte[]> begin(NetSocket socket, boolean dialed) {
         ChannelPipeline pipeline =
@@ -97,9 +82,6 @@ public final class TlsSessions {
             }
         });
         handler.addTo(pipeline);
-        if (!dialed) {
-            pipeline.addFirst(new PlaintextDetector(() -> withoutTls(pipeline, handler, bound)));
-        }
         return bound.future();
     }
 
@@ -114,20 +96,5 @@ public final class TlsSessions {
         } catch (SSLException e) {
             bound.tryFail(e);
         }
-    }
-
-    /** A refused dialer gets the reason in plain text, because TLS would close the connection without one. */
-    private void withoutTls(ChannelPipeline pipeline, SslHandler handler, Promise<byte[]> bound) {
-        if (allowsPlain) {
-            bound.tryComplete(ChannelBinding.NONE);
-        } else {
-            byte[] goodbye = Frames.of(new Message.Goodbye(RejectionReason.TLS_FAILED));
-            ChannelHandlerContext belowTls = pipeline.context(handler);
-            var _ = belowTls.writeAndFlush(Unpooled.wrappedBuffer(goodbye));
-            var _ = belowTls.close();
-            bound.tryFail(new NotSslRecordException());
-        }
-        // This fails the handler's handshake, so it comes after the result.
-        pipeline.remove(handler);
     }
 }

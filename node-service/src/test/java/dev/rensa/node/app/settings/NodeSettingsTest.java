@@ -30,13 +30,6 @@ class NodeSettingsTest {
 
         assertThat(config.allowedKeys()).isEmpty();
         assertThat(config.tls()).isEmpty();
-        assertThat(config.tlsRequired()).isFalse();
-    }
-
-    @Test
-    void shouldRequireTlsWithoutAnyFile() {
-        assertThat(transport(Map.of("rensa.peer.tls.required", "true")).tlsRequired())
-                .isTrue();
     }
 
     @Test

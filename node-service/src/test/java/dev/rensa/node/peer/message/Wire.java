@@ -6,7 +6,8 @@ import dev.rensa.fixture.Patience;
 import dev.rensa.node.peer.Handshake;
 import dev.rensa.node.peer.NodeIdentity;
 import dev.rensa.node.peer.PeerNode;
-import dev.rensa.node.peer.tls.ChannelBinding;
+import dev.rensa.node.peer.link.PeerInfo;
+import dev.rensa.node.peer.tls.TlsClient;
 import dev.rensa.protocol.codec.ByteWriter;
 import dev.rensa.protocol.crypto.Hash;
 import dev.rensa.protocol.verdict.RejectionReason;
@@ -19,21 +20,23 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketException;
 import java.util.Optional;
+import javax.net.ssl.SSLSocket;
 
-/** A plain socket on which a test sends frames or arbitrary bytes. */
+/** A TLS connection to a node, on which a test sends frames or arbitrary bytes. */
 public final class Wire implements AutoCloseable {
 
-    private final Socket socket;
+    private final SSLSocket socket;
     private final DataInputStream in;
 
     public Wire(PeerNode node) throws IOException {
-        this(new Socket(InetAddress.getLoopbackAddress(), node.transport.listenPort()));
+        this(TlsClient.over(new Socket(InetAddress.getLoopbackAddress(), node.transport.listenPort())));
     }
 
-    public Wire(Socket socket) throws IOException {
+    public Wire(SSLSocket socket) throws IOException {
         this.socket = socket;
         socket.setSoTimeout(Patience.MILLIS);
         socket.setTcpNoDelay(true);
+        socket.startHandshake();
         in = new DataInputStream(socket.getInputStream());
     }
 
@@ -42,7 +45,7 @@ public final class Wire implements AutoCloseable {
         Socket socket = new Socket();
         socket.setReceiveBufferSize(256 << 10);
         socket.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), node.transport.listenPort()));
-        return new Wire(socket);
+        return new Wire(TlsClient.over(socket));
     }
 
     public void shakeHands(int key) throws IOException {
@@ -115,20 +118,17 @@ public final class Wire implements AutoCloseable {
                 .toBytes();
     }
 
-    /** The handshake of a dialer that knows no TLS. */
-    public static Handshake handshake(int key) {
-        return handshake(key, true, ChannelBinding.NONE);
+    /** The handshake of a visitor, from which a node expects no signs of life (P-30). */
+    public Handshake handshake(int key) throws IOException {
+        return handshake(key, PeerInfo.VISITOR_AGENT);
     }
 
-    public static Handshake handshake(int key, boolean dialed, byte[] binding) {
-        return handshake(key, dialed, binding, "wire/1");
-    }
-
-    public static Handshake handshake(int key, boolean dialed, byte[] binding, String agent) {
+    public Handshake handshake(int key, String agent) throws IOException {
+        byte[] binding = TlsClient.binding(socket);
         NodeIdentity identity = PeerNode.identity(key);
         LocalTip tip = new LocalTip(0, PeerNode.NETWORK, Work.ZERO);
         Hello hello =
                 new Hello(PeerNode.NETWORK, identity.nodeKey(), Hash.ZERO, 0, Optional.empty(), "wire", agent, tip);
-        return new Handshake(identity, dialed, hello, binding, _ -> Optional.empty(), _ -> Optional.empty());
+        return new Handshake(identity, true, hello, binding, _ -> Optional.empty(), _ -> Optional.empty());
     }
 }

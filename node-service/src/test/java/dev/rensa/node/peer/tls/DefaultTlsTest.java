@@ -6,38 +6,33 @@ import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import dev.rensa.fixture.Patience;
 import dev.rensa.node.peer.DialOutcome;
-import dev.rensa.node.peer.Handshake;
 import dev.rensa.node.peer.PeerNode;
 import dev.rensa.node.peer.PeerStatus;
 import dev.rensa.node.peer.link.PeerLink;
-import dev.rensa.node.peer.message.FrameType;
 import dev.rensa.node.peer.message.Frames;
 import dev.rensa.node.peer.message.Message;
-import dev.rensa.node.peer.message.MessageCodec;
 import dev.rensa.node.peer.message.Wire;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.verdict.Rejection;
 import dev.rensa.protocol.verdict.RejectionReason;
-import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
 import io.vertx.core.Vertx;
 import java.io.IOException;
+import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.security.cert.X509Certificate;
 import java.util.Collections;
-import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
-import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
-/** Nodes without a certificate authority, against older nodes and against a relay that has no node key. */
+/** Nodes without a certificate authority, against programs without TLS and against a relay that has no node key. */
 class DefaultTlsTest {
 
     private static final Vertx VERTX = Vertx.vertx();
@@ -48,6 +43,7 @@ class DefaultTlsTest {
             new Message.GetHeaders(Collections.nCopies(64, BlockHash.of(SECRET.getBytes(ISO_8859_1))));
 
     private static final int LONG_BYTES = 64 * BlockHash.LENGTH;
+    private static final int TLS_ALERT = 21;
 
     @AutoClose
     private final PeerNode a = PeerNode.start(VERTX, 1);
@@ -77,8 +73,6 @@ class DefaultTlsTest {
 
         assertThat(b.nextMessage()).isEqualTo(LONG);
         assertThat(String.join("", seen)).hasSizeGreaterThan(LONG_BYTES).doesNotContain(SECRET, "node-1");
-        assertThat(a.transport.peers()).extracting(PeerStatus::encrypted).containsExactly(true);
-        assertThat(b.transport.peers()).extracting(PeerStatus::encrypted).containsExactly(true);
     }
 
     @Test
@@ -110,80 +104,33 @@ class DefaultTlsTest {
     }
 
     @Test
-    void shouldRefuseAPlainLinkThatARelayForces() throws Exception {
+    void shouldCloseAConnectionWithoutTls() throws Exception {
+        try (Socket plain = new Socket(a.address().host(), a.address().port())) {
+            plain.setSoTimeout(Patience.MILLIS);
+
+            plain.getOutputStream().write(Frames.of(new Message.Ping(1)));
+
+            // A TLS record begins with its type, and a frame with the highest byte of its length.
+            assertThat(plain.getInputStream().read()).isIn(-1, TLS_ALERT);
+        }
+        assertThat(a.untold()).isZero();
+    }
+
+    @Test
+    void shouldGiveUpADialThatIsAnsweredWithoutTls() throws Exception {
         CompletionStage<DialOutcome> dial = a.transport.dial(between.address());
+
         between.refuseTls();
 
-        try (Wire dialer = between.accept();
-                Wire listener = new Wire(b)) {
-            listener.send(dialer.payload());
-            dialer.send(listener.payload());
-
-            assertThat(listener.goodbye()).isEqualTo(RejectionReason.TLS_FAILED);
-            assertThat(dialer.goodbye()).isEqualTo(RejectionReason.TLS_FAILED);
-        }
-        assertThat(refusal(dial).detail()).contains("knows TLS");
-        assertThat(a.untold() + b.untold()).isZero();
-    }
-
-    @Test
-    void shouldRefuseAPlainLinkWhenTheRelayRemovesTheMarks() throws Exception {
-        CompletionStage<DialOutcome> dial = a.transport.dial(between.address());
-        between.refuseTls();
-
-        try (Wire dialer = between.accept();
-                Wire listener = new Wire(b)) {
-            listener.send(unmarked(dialer.payload()));
-            dialer.send(unmarked(listener.payload()));
-            dialer.send(listener.payload());
-
-            assertThat(refusal(dial).reason()).isEqualTo(RejectionReason.INVALID_NODE_KEY_PROOF);
-        }
-        assertThat(a.untold() + b.untold()).isZero();
-    }
-
-    @Test
-    void shouldDialAnOlderNodeAgainWithoutTls() throws Exception {
-        CompletionStage<DialOutcome> dial = a.transport.dial(between.address());
-        between.refuseTls();
-
-        try (Wire older = between.accept()) {
-            Handshake handshake = Wire.handshake(3, false, ChannelBinding.NONE);
-            for (byte[] reply : handshake.receive(older.payload()).replies()) {
-                older.send(reply);
-            }
-            assertThat(handshake.receive(older.payload()).complete()).isTrue();
-            older.send(new byte[] {(byte) FrameType.WELCOME.number()});
-
-            assertThat(outcome(dial)).isInstanceOf(DialOutcome.Connected.class);
-            assertIsPlainLink(older);
-        }
-    }
-
-    @Test
-    void shouldAdmitAnOlderNodeWithoutTls() throws Exception {
-        try (Wire older = new Wire(a)) {
-            older.shakeHands(3);
-
-            assertIsPlainLink(older);
-        }
-    }
-
-    @Test
-    void shouldRefuseOnlyOlderNodesIfTlsIsRequired() throws Exception {
-        try (PeerNode strict = PeerNode.startRequiringTls(VERTX, 4)) {
-            assertRefusesOlderNodes(strict);
-
-            assertThat(strict.dial(a)).isEqualTo(new DialOutcome.Connected(a.key()));
-            assertThat(b.dial(strict)).isEqualTo(new DialOutcome.Connected(strict.key()));
-        }
+        assertThat(refusal(dial).reason()).isEqualTo(RejectionReason.TLS_FAILED);
+        assertThat(refusal(dial).detail()).contains("the peer does not use TLS");
     }
 
     @Test
     void shouldKeepALinkThroughAFewKeyUpdatesAndManyRecordsButNotThroughManyUpdates() throws Exception {
         SSLSocket socket = tlsTo(a, "x25519");
         try (Wire peer = new Wire(socket)) {
-            peer.shakeHands(Wire.handshake(3, true, ChannelBinding.of(socket.getSession())));
+            peer.shakeHands(3);
             a.nextConnected();
             // On an established session, this sends a key update and asks for one.
             socket.startHandshake();
@@ -209,10 +156,8 @@ class DefaultTlsTest {
     }
 
     private static SSLSocket tlsTo(PeerNode node, String group) throws Exception {
-        SSLContext context = SSLContext.getInstance(TlsSessions.VERSION);
-        context.init(null, InsecureTrustManagerFactory.INSTANCE.getTrustManagers(), null);
-        SSLSocket socket = (SSLSocket) context.getSocketFactory()
-                .createSocket(node.address().host(), node.address().port());
+        SSLSocket socket =
+                TlsClient.over(new Socket(node.address().host(), node.address().port()));
         SSLParameters parameters = socket.getSSLParameters();
         parameters.setNamedGroups(new String[] {group});
         socket.setSSLParameters(parameters);
@@ -229,22 +174,6 @@ class DefaultTlsTest {
         assertThat(certificate.getVersion()).isEqualTo(3);
     }
 
-    static void assertRefusesOlderNodes(PeerNode node) throws IOException {
-        try (Wire older = new Wire(node)) {
-            older.send(Wire.handshake(3).greeting());
-
-            assertThat(older.goodbye()).isEqualTo(RejectionReason.TLS_FAILED);
-            older.expectEnd();
-        }
-        try (Interceptor older = new Interceptor()) {
-            CompletionStage<DialOutcome> dial = node.transport.dial(older.address());
-            older.refuseTls();
-
-            assertThat(refusal(dial).detail()).contains("the peer does not use TLS");
-        }
-        assertThat(node.untold()).isZero();
-    }
-
     private PeerLink linkThroughRelay(UnaryOperator<byte[]> change) throws Exception {
         CompletionStage<DialOutcome> dial = a.transport.dial(between.address());
         between.relay(b.address(), change);
@@ -258,17 +187,6 @@ class DefaultTlsTest {
         a.nextDisconnected();
         assertThat(a.dial(b)).isEqualTo(new DialOutcome.Connected(b.key()));
         assertThat(b.transport.peers()).extracting(PeerStatus::score).containsExactly(0);
-    }
-
-    private void assertIsPlainLink(Wire older) throws Exception {
-        a.nextConnected();
-        older.send(MessageCodec.encode(new Message.GetHeaders(List.of())));
-        assertThat(a.nextMessage()).isEqualTo(new Message.GetHeaders(List.of()));
-        assertThat(a.transport.peers()).extracting(PeerStatus::encrypted).containsExactly(false);
-    }
-
-    private static byte[] unmarked(byte[] hello) {
-        return new String(hello, ISO_8859_1).replace("RNSA-TLS", "whatever").getBytes(ISO_8859_1);
     }
 
     private static DialOutcome outcome(CompletionStage<DialOutcome> dial) {

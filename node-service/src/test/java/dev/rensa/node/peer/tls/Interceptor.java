@@ -1,10 +1,9 @@
 package dev.rensa.node.peer.tls;
 
 import dev.rensa.fixture.Patience;
+import dev.rensa.node.peer.message.Frames;
 import dev.rensa.node.peer.message.Message;
-import dev.rensa.node.peer.message.MessageCodec;
 import dev.rensa.node.peer.message.PeerAddress;
-import dev.rensa.node.peer.message.Wire;
 import dev.rensa.protocol.verdict.RejectionReason;
 import java.io.DataInputStream;
 import java.io.IOException;
@@ -14,7 +13,7 @@ import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.util.function.UnaryOperator;
 
-/** A listener on loopback with which a test plays an older node, or a relay between two nodes. */
+/** A listener on loopback with which a test plays a program without TLS, or a relay between two nodes. */
 final class Interceptor implements AutoCloseable {
 
     private static final int RECORD_HEAD_BYTES = 5;
@@ -29,17 +28,13 @@ final class Interceptor implements AutoCloseable {
         return new PeerAddress("127.0.0.1", server.getLocalPort());
     }
 
-    /** Answers the next connection's TLS as releases before 0.4 do. */
+    /** Answers the next connection's TLS with a frame in plain text. */
     void refuseTls() throws IOException {
-        Socket socket = server.accept();
-        try (Wire wire = new Wire(socket)) {
+        try (Socket socket = server.accept()) {
+            socket.setSoTimeout(Patience.MILLIS);
             record(socket);
-            wire.send(MessageCodec.encode(new Message.Goodbye(RejectionReason.TLS_FAILED)));
+            socket.getOutputStream().write(Frames.of(new Message.Goodbye(RejectionReason.TLS_FAILED)));
         }
-    }
-
-    Wire accept() throws IOException {
-        return new Wire(server.accept());
     }
 
     /** Passes the TLS records of the next connection on. Those of the dialer go through a function. */

@@ -123,8 +123,8 @@ class PeerTlsTest {
     void shouldBindTlsToTheLoopOfItsConnection() throws Exception {
         Set<Boolean> same = ConcurrentHashMap.newKeySet();
         CountDownLatch ended = new CountDownLatch(10);
-        TlsSessions serving = new TlsSessions(Optional.of(first.trusting(false, first)), true, 10_000);
-        TlsSessions dialing = new TlsSessions(Optional.of(first.trusting(false, first)), true, 10_000);
+        TlsSessions serving = new TlsSessions(Optional.of(first.trusting(false, first)), 10_000);
+        TlsSessions dialing = new TlsSessions(Optional.of(first.trusting(false, first)), 10_000);
         NetServer server = VERTX.createNetServer(
                         new NetServerOptions().setHost("127.0.0.1").setPort(0))
                 .connectHandler(socket -> {
@@ -201,11 +201,6 @@ class PeerTlsTest {
         assertThat(atCertified.reason()).isEqualTo(RejectionReason.TLS_FAILED);
         assertThat(atCertified.detail()).contains("rensa.peer.tls.trust");
         assertThat(uncertified.untold() + certified.untold()).isZero();
-    }
-
-    @Test
-    void shouldNeverSpeakPlainText() throws Exception {
-        DefaultTlsTest.assertRefusesOlderNodes(node(1, first.trusting(false, first)));
     }
 
     /** A dialer without an authority accepts the certificate of any relay. */
@@ -297,13 +292,12 @@ class PeerTlsTest {
 
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> new TlsSessions(
-                        Optional.of(new PeerTls(first.certificate(), noKey, first.certificate(), true)), true, 1))
+                        Optional.of(new PeerTls(first.certificate(), noKey, first.certificate(), true)), 1))
                 .withMessageContaining(noKey.toString());
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> new TlsSessions(
                         Optional.of(
                                 new PeerTls(first.certificate(), first.key(), directory.resolve("missing.pem"), true)),
-                        true,
                         1))
                 .withMessageContaining("missing.pem");
     }
