@@ -44,7 +44,6 @@ final class RelayPeer {
     static final long LINK_BUSY_BYTES = 4L << 20;
 
     private final PeerLink link;
-    private final boolean knowsPush;
 
     /** Transactions that the peer announced, sent or received. */
     private final RecentIds has;
@@ -68,7 +67,6 @@ final class RelayPeer {
 
     RelayPeer(PeerLink link, long secret) {
         this.link = link;
-        this.knowsPush = link.info().knowsPush();
         this.has = new RecentIds(MAX_KNOWN, secret);
         this.told = new RecentIds(MAX_KNOWN, secret);
     }
@@ -86,9 +84,9 @@ final class RelayPeer {
         near = true;
     }
 
-    /** Whether it knows pushed transactions, and its link is fast enough that they delay no votes. */
+    /** Whether it is near, and its link is fast enough that they delay no votes. */
     boolean takesPush() {
-        return near && knowsPush && link.queuedBytes() <= MessageLimits.MAX_PUSHED_BYTES;
+        return near && link.queuedBytes() <= MessageLimits.MAX_PUSHED_BYTES;
     }
 
     void cannotReach(List<PublicKey> validators) {

@@ -5,7 +5,6 @@ import dev.rensa.node.maintenance.ResultCode;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.member.JoinText;
 import dev.rensa.protocol.member.ValidatorKeyText;
-import dev.rensa.protocol.text.Printable;
 import dev.rensa.protocol.verdict.Rejection;
 
 /** The code and the sentences for each way in which joining with a text fails. */
@@ -50,12 +49,6 @@ record JoinFailures(JoinText text) {
                 ResultCode.OTHER_PEER_KEY,
                 "has the key " + ValidatorKeyText.of(found) + ", but the join text names "
                         + ValidatorKeyText.of(text.nodeKey()) + ". Another node has that address now." + NEW_TEXT);
-    }
-
-    MaintenanceException tooOld(String agent) {
-        return failure(
-                ResultCode.PEER_TOO_OLD,
-                "runs " + Printable.quoted(agent) + ", which is too old to send its genesis. Upgrade that node.");
     }
 
     MaintenanceException tooNew() {

@@ -103,11 +103,6 @@ final class Visit implements PeerEvents, AutoCloseable {
                 throw failure;
             }
         }
-        // P-26: earlier releases end the connection at a request that they do not know.
-        PeerInfo inviter = admitted.join().info();
-        if (!inviter.canInvite()) {
-            throw failures.tooOld(inviter.agent());
-        }
     }
 
     private DialOutcome dial() {

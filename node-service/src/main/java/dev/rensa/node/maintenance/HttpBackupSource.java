@@ -114,7 +114,7 @@ public final class HttpBackupSource implements BackupSource {
         return bodyOf(path, call("GET", path, Map.of()));
     }
 
-    /** Earlier releases do not know the path, and answer like a node that lacks the data. */
+    /** Empty if the node lacks the data. */
     private Optional<byte[]> find(String path) {
         NodeAnswer answer = call("GET", path, Map.of());
         return answer.status() == 404 ? Optional.empty() : Optional.of(bodyOf(path, answer));

@@ -24,7 +24,6 @@ public enum ResultCode {
     /** The inviting node refuses for a reason that passes. */
     PEER_BUSY,
     OTHER_PEER_KEY,
-    PEER_TOO_OLD,
     TLS_FAILED,
     /** The node at the address of a join text has another genesis or peer group. */
     WRONG_NETWORK,

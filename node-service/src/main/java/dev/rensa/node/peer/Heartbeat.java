@@ -63,10 +63,10 @@ final class Heartbeat {
         lastHeardNanos = nanoTime.getAsLong();
     }
 
-    /** The ping to send now, if one is urgent or its interval has passed. */
-    Optional<Message.Ping> due(boolean isUrgent) {
+    /** The ping to send now, if its interval has passed. */
+    Optional<Message.Ping> due() {
         long now = nanoTime.getAsLong();
-        if (!isUrgent && now - lastSentNanos < intervalNanos) {
+        if (now - lastSentNanos < intervalNanos) {
             return Optional.empty();
         }
         lastSentNanos = now;

@@ -313,7 +313,7 @@ final class PeerConnection implements PeerLink, MessageDelivery.Receiver {
             heartbeat.heard();
             watch.heard();
         }
-        LinkWatch.Due due = watch.check(TimeUnit.NANOSECONDS.toMillis(now), (long)
+        watch.check(TimeUnit.NANOSECONDS.toMillis(now), (long)
                 heartbeat.latencyMillis().orElse(0));
         if (watch.shouldClose() && hasSignsOfLife()) {
             timeOut("did not react for at least " + LinkWatch.DEAD_MILLIS + " ms");
@@ -326,16 +326,16 @@ final class PeerConnection implements PeerLink, MessageDelivery.Receiver {
         } else if (inboundFrames.isOverdue(now)) {
             timeOut("sends a large message too slowly while other peers wait");
         } else {
-            heartbeat.due(due == LinkWatch.Due.PING).ifPresent(this::send);
-            if (due == LinkWatch.Due.SIGN_OF_LIFE && hasSignsOfLife()) {
+            heartbeat.due().ifPresent(this::send);
+            if (watch.owesSignOfLife() && hasSignsOfLife()) {
                 send(LinkWatch.SIGN_OF_LIFE);
             }
         }
     }
 
-    /** P-30: without them, silence can also mean that a long message of this node is still on its way. */
+    /** P-30: a visit has none, so its silence can also mean that a long message is still on its way. */
     private boolean hasSignsOfLife() {
-        return info().knowsLinkRules() && PeerInfo.knowsLinkRules(scope.config().agent());
+        return !info().isVisitor() && !scope.config().agent().equals(PeerInfo.VISITOR_AGENT);
     }
 
     private void timeOut(String what) {

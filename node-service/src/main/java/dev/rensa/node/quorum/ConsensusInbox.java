@@ -138,7 +138,7 @@ final class ConsensusInbox {
 
     /** Tells a new peer who is armed. */
     void sendSignals(PeerLink link) {
-        if (QuorumPeers.isUpgraded(link) && !rules.signals().isEmpty()) {
+        if (!rules.signals().isEmpty()) {
             link.send(new QuorumMessage.Armed(rules.signals()).toMessage());
         }
     }

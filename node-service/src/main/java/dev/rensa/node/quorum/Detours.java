@@ -55,7 +55,6 @@ final class Detours {
                         .toList();
         for (PeerLink link : others) {
             if (!unreached.equals(lastSentToPeer.getOrDefault(link, List.of()))
-                    && link.info().knowsLinkRules()
                     && link.send(new QuorumMessage.Unreached(unreached).toMessage())) {
                 lastSentToPeer.put(link, unreached);
             }
@@ -87,16 +86,14 @@ final class Detours {
 
     /**
      * Resends to each validator this node's votes, and the votes whose author has no link to this node or to the
-     * recipient. An author may have lost its own vote, and only a linked validator can return the vote. A peer without
-     * support for P-31 gets the votes of all authors.
+     * recipient. An author may have lost its own vote, and only a linked validator can return the vote.
      */
     void repeat(List<Vote> votes) {
         for (PeerLink link : peers.validators()) {
             List<Vote> needed = votes.stream()
                     .filter(vote -> vote.validator().equals(self)
                             || unreached.contains(vote.validator())
-                            || unreachedBy(link).contains(vote.validator())
-                            || !link.info().knowsLinkRules())
+                            || unreachedBy(link).contains(vote.validator()))
                     .limit(QuorumMessage.MAX_VOTES)
                     .toList();
             if (!needed.isEmpty()) {

@@ -94,6 +94,6 @@ public final class LabClock {
     }
 
     private void tellPeers() {
-        peers.sendToUpgraded(new QuorumMessage.LabTime(clock.labAheadMillis()));
+        peers.sendToAll(new QuorumMessage.LabTime(clock.labAheadMillis()));
     }
 }

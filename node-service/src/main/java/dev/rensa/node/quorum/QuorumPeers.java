@@ -5,7 +5,6 @@ import dev.rensa.node.peer.link.PeerInfo;
 import dev.rensa.node.peer.link.PeerLink;
 import dev.rensa.node.peer.message.Message;
 import dev.rensa.node.quorum.finality.VotingConsensus;
-import dev.rensa.protocol.block.RulesVersion;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.verdict.Rejection;
@@ -54,7 +53,7 @@ final class QuorumPeers {
         return peers.keySet().stream().filter(this::isValidator).toList();
     }
 
-    /** The same without the links that seem dead. One to an earlier release stays open for a while. */
+    /** The same without the links that seem dead. One stays open for a while if a long frame may be under way. */
     List<PeerLink> reachedValidators() {
         return peers.keySet().stream()
                 .filter(link -> isValidator(link) && link.isAlive())
@@ -86,14 +85,9 @@ final class QuorumPeers {
         }
     }
 
-    /** Sends to the peers that know rules 2. Released nodes ban the sender of a message that they do not know. */
-    void sendToUpgraded(QuorumMessage message) {
+    void sendToAll(QuorumMessage message) {
         Message encoded = message.toMessage();
-        peers.keySet().stream().filter(QuorumPeers::isUpgraded).toList().forEach(link -> link.send(encoded));
-    }
-
-    static boolean isUpgraded(PeerLink link) {
-        return link.info().knownRules() >= RulesVersion.ASSETS;
+        List.copyOf(peers.keySet()).forEach(link -> link.send(encoded));
     }
 
     List<PeerInfo> infos() {

@@ -36,7 +36,7 @@ record SwitchHost(QuorumNode.Self self, VotingConsensus consensus, QuorumPeers l
 
     @Override
     public void broadcast(List<ArmingSignal> signals) {
-        links.sendToUpgraded(new QuorumMessage.Armed(signals));
+        links.sendToAll(new QuorumMessage.Armed(signals));
     }
 
     @Override

@@ -99,8 +99,7 @@ public final class BaseSearch {
     }
 
     public void connected(PeerLink link) {
-        // P-22: earlier releases do not know the request.
-        if (chain.baseRules().isPresent() && link.info().knownRules() >= RulesVersion.REFUNDS) {
+        if (chain.baseRules().isPresent()) {
             sources.put(link.key(), new Source(link));
             announced(link, link.info().height());
         }

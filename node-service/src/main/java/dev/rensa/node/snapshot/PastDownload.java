@@ -7,7 +7,6 @@ import dev.rensa.node.peer.link.PeerLink;
 import dev.rensa.node.peer.link.Timers;
 import dev.rensa.node.peer.message.Message;
 import dev.rensa.node.peer.message.NodeKey;
-import dev.rensa.protocol.block.RulesVersion;
 import dev.rensa.protocol.codec.MalformedException;
 import dev.rensa.protocol.verdict.Rejection;
 import dev.rensa.protocol.verdict.RejectionReason;
@@ -73,7 +72,7 @@ public final class PastDownload {
     }
 
     public void connected(PeerLink link) {
-        if (isWanted && link.info().knownRules() >= RulesVersion.REFUNDS) {
+        if (isWanted) {
             sources.put(link.key(), new Source(link, clock.millis()));
         }
     }

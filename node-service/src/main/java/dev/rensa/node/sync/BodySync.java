@@ -58,7 +58,7 @@ final class BodySync {
     /** The size of an empty body on the wire. */
     private static final long MIN_USUAL_BYTES = 256;
 
-    /** The first request is short, because a peer of release 0.5 or earlier answers with up to 8 MiB at once. */
+    /** The first request is short, because a peer may answer with up to 8 MiB at once. */
     private static final long FIRST_USUAL_BYTES = 8 << 10;
 
     private final Chain chain;

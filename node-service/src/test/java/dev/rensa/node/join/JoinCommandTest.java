@@ -165,20 +165,6 @@ class JoinCommandTest {
     }
 
     @Test
-    void shouldSendAnEarlierReleaseOnlyAGoodbye() throws InterruptedException {
-        try (PeerNode old = PeerNode.start(vertx, 3)) {
-            Endpoint address = Endpoint.parse(old.address().toString());
-            JoinText text =
-                    new JoinText(address, old.key().key(), PeerNode.NETWORK, Optional.empty(), Optional.empty());
-
-            assertFails(() -> join(text), ResultCode.PEER_TOO_OLD, "rensa-test/1");
-
-            old.nextConnected();
-            assertThat(old.nextDisconnected().reason()).isEqualTo(RejectionReason.SHUTTING_DOWN);
-        }
-    }
-
-    @Test
     void shouldRefuseAnotherGenesisAndAnEndlessOne() {
         JoinText text = textOf(7400);
         Message invitation = invitations().forBlock(0);

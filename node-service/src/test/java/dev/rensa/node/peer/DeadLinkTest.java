@@ -3,11 +3,11 @@ package dev.rensa.node.peer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rensa.node.peer.link.LinkWatch;
+import dev.rensa.node.peer.link.PeerInfo;
 import dev.rensa.node.peer.message.FrameType;
 import dev.rensa.node.peer.message.Message;
 import dev.rensa.node.peer.message.MessageCodec;
 import dev.rensa.node.peer.message.Wire;
-import dev.rensa.node.peer.tls.ChannelBinding;
 import dev.rensa.protocol.verdict.RejectionReason;
 import io.vertx.core.Vertx;
 import java.io.IOException;
@@ -41,11 +41,11 @@ class DeadLinkTest {
     }
 
     @Test
-    void shouldKeepTheLinkOfAnEarlierReleaseButNotCountOnIt() throws Exception {
-        try (Wire _ = connect("rensa/0.5.0 push/1 join/1 rules/3")) {
+    void shouldKeepTheLinkOfASilentVisitor() throws Exception {
+        try (Wire _ = connect(PeerInfo.VISITOR_AGENT)) {
             passSeconds(30);
 
-            assertThat(node.transport.links()).singleElement().matches(link -> !link.isAlive());
+            assertThat(node.transport.links()).hasSize(1);
         }
     }
 

@@ -35,7 +35,7 @@ import java.util.function.LongSupplier;
 public final class PeerNode implements PeerEvents, AutoCloseable {
 
     public static final BlockHash NETWORK = BlockHash.fromHex("11".repeat(32));
-    public static final String AGENT = "rensa-test/1 link/1 rules/1";
+    public static final String AGENT = "rensa-test/1 rules/1";
     public static final int MAX_BLOCK_BYTES = 4 << 20;
     public static final PeerLimits LIMITS = TestLimits.withBudgets(
             TestLimits.withTimes(PeerLimits.DEFAULT.withPeers(8, 6, 8), TestLimits.NEVER, 15_000, TestLimits.NEVER),

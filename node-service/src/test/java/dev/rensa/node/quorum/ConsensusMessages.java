@@ -2,7 +2,6 @@ package dev.rensa.node.quorum;
 
 import dev.rensa.node.peer.message.Message;
 import dev.rensa.node.quorum.rules.ArmingSignal;
-import dev.rensa.protocol.block.RulesVersion;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.quorum.Certificate;
@@ -51,15 +50,6 @@ public final class ConsensusMessages {
 
     public static List<ArmingSignal> signalsIn(Message message) {
         return content(message) instanceof QuorumMessage.Armed(var signals) ? signals : List.of();
-    }
-
-    /** Whether a program that knows only rules 1 can decode a message. */
-    public static boolean isOfRules1(Message message) {
-        return switch (content(message)) {
-            case QuorumMessage.Armed _, QuorumMessage.LabTime _, QuorumMessage.Unreached _ -> false;
-            case Message.CompactBlock compact -> compact.header().version() == RulesVersion.COIN;
-            default -> true;
-        };
     }
 
     public static List<Vote> votesIn(Message message) {

@@ -123,14 +123,13 @@ final class Connection {
         private void check(long count) {
             long now = world.schedule().nowMillis();
             long watchedMillis = count * LinkWatch.CHECK_MILLIS;
-            LinkWatch.Due due = watch.check(now, 2 * latencyMillis());
-            boolean hasSigns = info.knowsLinkRules() && otherEnd().info.knowsLinkRules();
-            if ((watch.shouldClose() && hasSigns)
+            watch.check(now, 2 * latencyMillis());
+            if (watch.shouldClose()
                     || Math.min(watchedMillis, now - heardMillis) > PeerLimits.DEFAULT.silenceMillis()) {
                 disconnect(BROKEN);
-            } else if (due == LinkWatch.Due.PING || watchedMillis % PeerLimits.DEFAULT.pingIntervalMillis() == 0) {
+            } else if (watchedMillis % PeerLimits.DEFAULT.pingIntervalMillis() == 0) {
                 otherEnd().expect(new Message.Ping(count), 0);
-            } else if (due == LinkWatch.Due.SIGN_OF_LIFE && hasSigns) {
+            } else if (watch.owesSignOfLife()) {
                 otherEnd().expect(LinkWatch.SIGN_OF_LIFE, 0);
             }
             world.schedule().after(LinkWatch.CHECK_MILLIS, () -> {

@@ -3,11 +3,8 @@ package dev.rensa.node.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rensa.node.peer.link.LinkWatch;
-import dev.rensa.node.peer.message.Message;
 import dev.rensa.protocol.api.standstill.StandstillView;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -19,8 +16,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 class DistantValidatorsTest {
 
     private static final int DELAY_MILLIS = 75;
-    private static final String RELEASE_0_5 = "rensa/0.5.0 push/1 join/1 rules/3";
-
     private final World world = World.atDefaultSpacing(1, 4, 1 << 20).addNodes(4);
     private final Network network = world.network();
     private final SimulatedNode payer = node(0);
@@ -72,23 +67,6 @@ class DistantValidatorsTest {
     }
 
     @Test
-    void shouldTellNoEarlierReleaseOfAMissingLink() {
-        node(1).restartAs(RELEASE_0_5);
-        Set<SimulatedNode> told = new HashSet<>();
-        network.use((message, _, to) -> {
-            if (message instanceof Message.Consensus(var payload) && payload.get(0) == 7) {
-                told.add(to);
-            }
-            return List.of(message);
-        });
-
-        node(3).kill();
-        world.runFor(5_000);
-
-        assertThat(told).containsExactlyInAnyOrder(payer, node(2));
-    }
-
-    @Test
     void shouldPayWithinTenSecondsAfterARoutersRestart() {
         network.restartRouter(payer);
 
@@ -105,8 +83,9 @@ class DistantValidatorsTest {
     }
 
     @Test
-    void shouldNotBlameEarlierReleasesBehindDeadLinks() {
-        world.nodes().subList(1, 4).forEach(node -> node.restartAs(RELEASE_0_5));
+    void shouldNotBlameValidatorsBehindDeadLinksThatStayOpen() {
+        // After a long frame, a dead link stays open for 20 s.
+        pay(1_000);
         world.runFor(5_000);
         network.restartRouter(payer);
 

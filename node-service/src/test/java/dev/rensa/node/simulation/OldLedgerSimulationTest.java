@@ -265,17 +265,15 @@ class OldLedgerSimulationTest {
     }
 
     @Test
-    void shouldBanTheSenderOfAForgedCheckpointAndAskNoEarlierRelease() {
+    void shouldBanTheSenderOfAForgedCheckpoint() {
         World world = World.ofValidators(1, 4, RulesVersion.REFUNDS);
         SimulatedNode node = world.addNode(Mischief.NONE);
         node.restartWith(SyncMode.AUTO, FOR_EVER);
         FinalChain foreign = new FinalChain("foreign", RulesVersion.REFUNDS).grow(20);
         Message tip = new Message.AnnounceTip(
                 foreign.chain().head().header(), foreign.chain().head().work());
-        ScriptedValidator released = new ScriptedValidator(world, Money.key(1)).asReleasedWithAssets();
         ScriptedValidator forger = new ScriptedValidator(world, Money.key(2));
 
-        released.tell(node, tip);
         forger.tell(
                 node,
                 tip,
@@ -283,7 +281,6 @@ class OldLedgerSimulationTest {
                         0, ByteBuffer.wrap(foreign.chain().proveBase(15, 0).orElseThrow())));
         node.letItThink();
 
-        assertThat(released.takeHeard()).isNotEmpty().noneMatch(Message.GetBase.class::isInstance);
         assertThat(forger.points()).isEqualTo(100);
         assertThat(node.chain().lowestHeight()).isZero();
     }

@@ -101,7 +101,6 @@ final class SimulatedNode implements NodeListener {
     private NodeCore core;
     private Lab lab;
     private int life;
-    private String agent = PeerInfo.agentOf("simulation");
     private int signatureChecks;
 
     /** How many names it has gone by, if it changes them. */
@@ -272,13 +271,6 @@ final class SimulatedNode implements NodeListener {
 
     void trust(TrustedBlock block) {
         votes.orElseThrow().trust(block, Instant.ofEpochMilli(world.schedule().nowMillis()));
-    }
-
-    /** Starts it with another agent in its hello. */
-    void restartAs(String newAgent) {
-        kill();
-        agent = newAgent;
-        start();
     }
 
     /** Starts it with a setting that stays on. */
@@ -587,7 +579,7 @@ final class SimulatedNode implements NodeListener {
                                 Money.key(1_000_000L + names++ * 1_000 + index).publicKey())
                         : key,
                 toString(),
-                agent,
+                PeerInfo.agentOf("simulation"),
                 outbound,
                 address,
                 Optional.of(address),

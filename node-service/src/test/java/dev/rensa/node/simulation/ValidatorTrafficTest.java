@@ -74,16 +74,6 @@ class ValidatorTrafficTest {
     }
 
     @Test
-    void shouldPushOnlyToValidatorsThatKnowPushes() {
-        world.nodes().getLast().restartAs("rensa/0.4.0 join/1 rules/3");
-        world.runFor(5_000);
-
-        assertThatAllGet(List.of(payment(1)), ROUND_MILLIS);
-
-        assertThat(count(Message.PushedTransactions.class)).isEqualTo(2);
-    }
-
-    @Test
     void shouldAnnounceABatchThatIsTooLargeToPush() {
         long height = first().height();
         List<Transaction> batch =

@@ -27,9 +27,6 @@ public final class LinkWatch {
     /** A PONG is never answered, and this one matches no PING. */
     public static final Message SIGN_OF_LIFE = new Message.Pong(0);
 
-    /** A peer of an earlier release sends no sign of life, so it gets a PING after this time. */
-    private static final long PING_MILLIS = 2_000;
-
     private volatile boolean isWaiting;
     private volatile boolean hasNewBytes;
     private volatile boolean hasNewFrame;
@@ -38,13 +35,6 @@ public final class LinkWatch {
     private volatile long checkedMillis;
     private volatile long sendsUntilMillis = Long.MIN_VALUE;
     private boolean isInFrame;
-
-    /** What a check asks the connection to send. */
-    public enum Due {
-        NOTHING,
-        SIGN_OF_LIFE,
-        PING
-    }
 
     public LinkWatch(long nowMillis) {
         this.checkedMillis = nowMillis;
@@ -81,15 +71,15 @@ public final class LinkWatch {
     }
 
     /** Counts the time since the last check. A pause of this process does not count against the peer. */
-    public Due check(long nowMillis, long roundTripMillis) {
-        long before = waitedMillis;
+    public void check(long nowMillis, long roundTripMillis) {
         waitedMillis += isWaiting ? Math.min(nowMillis - checkedMillis, CHECK_MILLIS) : 0;
         checkedMillis = nowMillis;
         isDead = waitedMillis >= DEAD_MILLIS + 2 * roundTripMillis;
-        if (before <= PING_MILLIS && waitedMillis > PING_MILLIS) {
-            return Due.PING;
-        }
-        return hasNewBytes || hasNewFrame ? Due.SIGN_OF_LIFE : Due.NOTHING;
+    }
+
+    /** Whether the connection should send {@link #SIGN_OF_LIFE} now. */
+    public boolean owesSignOfLife() {
+        return hasNewBytes || hasNewFrame;
     }
 
     public boolean isDead() {

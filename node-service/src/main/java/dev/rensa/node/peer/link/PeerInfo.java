@@ -31,35 +31,15 @@ public record PeerInfo(
     /** P-26: the agent of a program that only fetches the genesis. */
     public static final String VISITOR_AGENT = "rensa-join";
 
-    private static final String PUSH = " push/1";
-    private static final String LINK = " link/1";
-    private static final String INVITES = " join/1";
+    /** Nodes of 0.8 use signs of life, pushes and invitations only with a peer that names them (P-26, P-28, P-30). */
+    private static final String FEATURES = " link/1 push/1 join/1";
+
     private static final String RULES = " rules/";
     private static final Pattern VERSION = Pattern.compile("[1-9][0-9]{0,8}");
 
     /** The agent of this program. It names the known rules, because released nodes accept no new field in a hello. */
     public static String agentOf(String software) {
-        return software + LINK + PUSH + INVITES + RULES + RulesVersion.NEWEST;
-    }
-
-    /** P-26: whether the peer answers the requests of a node that joins. */
-    public boolean canInvite() {
-        return agent.contains(INVITES + " ");
-    }
-
-    /** P-28: whether the peer accepts transactions that it has not requested. */
-    public boolean knowsPush() {
-        return agent.contains(PUSH + " ");
-    }
-
-    /** P-30 and P-31: whether the peer sends signs of life, and passes votes on. */
-    public boolean knowsLinkRules() {
-        return knowsLinkRules(agent);
-    }
-
-    /** The same for any agent. */
-    public static boolean knowsLinkRules(String agent) {
-        return agent.contains(LINK + " ");
+        return software + FEATURES + RULES + RulesVersion.NEWEST;
     }
 
     /** Whether the peer has no chain yet, and only fetches the genesis. */
