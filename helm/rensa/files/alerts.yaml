@@ -34,10 +34,8 @@ groups:
           runbook: docs/operate/alerts.md#rensachainstalled
       - alert: RensaNoFinalBlocks
         # Only a new block or a voting validator without a problem disproves a standstill. A follower notices it late.
-        # Older nodes name no code.
         expr: >-
-          (max by (namespace, rensa, code) (rensa_quorum_standstill_cause) == 1
-          or on (namespace, rensa) max by (namespace, rensa) (rensa_quorum_standstill) == 1)
+          max by (namespace, rensa, code) (rensa_quorum_standstill_cause) == 1
           unless on (namespace, rensa) (rensa_quorum_voting == 1 and rensa_quorum_standstill == 0)
           unless on (namespace, rensa)
           (max by (namespace, rensa) (rensa_chain_height) > max by (namespace, rensa) (rensa_chain_height offset 1m))
@@ -116,7 +114,7 @@ groups:
           description: It was voted out, or no member has added it. It gets no blocks.
           runbook: docs/operate/alerts.md#rensanoderefused
       - alert: RensaValidatorContradicts
-        # Older nodes name no validator, and no node names a former one.
+        # No node names a former validator.
         expr: >-
           max by (namespace, rensa, member, key) (rensa_validator_contradicts) == 1
           or on (namespace, rensa) max by (namespace, rensa) (rensa_quorum_evidence_validators) > 0

@@ -22,9 +22,9 @@ public record PeersView(int maxPeers, List<PeerView> peers, int candidateCount, 
      * @param direction {@code inbound} or {@code outbound}
      * @param work its cumulative work, a decimal number
      * @param latencyMillis last round trip, absent before the first
-     * @param encrypted whether the link uses TLS; absent in the answers of releases before 0.4
+     * @param encrypted always true, because every link uses TLS
      * @param foundBy the sources that have found it, named as in {@link CandidateView}; empty if it has connected to this
-     *     node and no source has found it; absent in the answers of releases before 0.4
+     *     node and no source has found it
      * @param member its name in this node's list of members; absent if it is not listed
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -41,8 +41,8 @@ public record PeersView(int maxPeers, List<PeerView> peers, int candidateCount, 
             long bytesIn,
             long bytesOut,
             int score,
-            @Nullable Boolean encrypted,
-            @Nullable List<String> foundBy,
+            boolean encrypted,
+            List<String> foundBy,
             @Nullable String member) {
 
         /** A peer that no list of members names. */
@@ -59,8 +59,8 @@ public record PeersView(int maxPeers, List<PeerView> peers, int candidateCount, 
                 long bytesIn,
                 long bytesOut,
                 int score,
-                @Nullable Boolean encrypted,
-                @Nullable List<String> foundBy) {
+                boolean encrypted,
+                List<String> foundBy) {
             this(
                     nodeKey,
                     name,
@@ -76,37 +76,6 @@ public record PeersView(int maxPeers, List<PeerView> peers, int candidateCount, 
                     score,
                     encrypted,
                     foundBy,
-                    null);
-        }
-
-        /** A peer as releases before 0.4 describe it. */
-        public PeerView(
-                String nodeKey,
-                String name,
-                String address,
-                String direction,
-                long connectedSinceMillis,
-                long height,
-                String tip,
-                String work,
-                @Nullable Double latencyMillis,
-                long bytesIn,
-                long bytesOut,
-                int score) {
-            this(
-                    nodeKey,
-                    name,
-                    address,
-                    direction,
-                    connectedSinceMillis,
-                    height,
-                    tip,
-                    work,
-                    latencyMillis,
-                    bytesIn,
-                    bytesOut,
-                    score,
-                    null,
                     null);
         }
     }

@@ -2,7 +2,6 @@ package dev.rensa.protocol.api;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
-import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
 import dev.rensa.protocol.address.Address;
 import dev.rensa.protocol.api.asset.OperationView;
 import dev.rensa.protocol.crypto.BlockHash;
@@ -40,7 +39,7 @@ import org.jspecify.annotations.Nullable;
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record TransactionView(
         String id,
-        @JsonDeserialize(using = NetworkIdReader.class) String networkId,
+        String networkId,
         String sender,
         long nonce,
         String recipient,

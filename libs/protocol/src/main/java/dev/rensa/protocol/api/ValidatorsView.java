@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * The validators of a quorum network, as one node sees them.
  *
  * @param epoch number of the set of validators, from 0
- * @param epochId identifies that set, for {@code ./rensa verify --trust}; older nodes leave it out
+ * @param epochId identifies that set, for {@code ./rensa verify --trust}
  * @param quorum how many must agree
  * @param tolerated how many may be malicious without harm to the ledger
  * @param slot that is being decided, as far as this node knows
@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
  * @param problem why no block becomes final although one should, as readable text; absent if all is well
  * @param validators in the order in which they lead
  * @param evidence validators that contradicted themselves
- * @param rules the version of the rules, and the state of a switch; absent from a node that knows only rules 1
- * @param standstill the problem with its code and its command; absent from older nodes
+ * @param rules the version of the rules, and the state of a switch
+ * @param standstill the problem with its code and its command; absent if all is well
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record ValidatorsView(
@@ -77,7 +77,7 @@ public record ValidatorsView(
      * @param name its name in this node's list of members; absent if it is not listed
      * @param claimedName what it called itself at its last connection, which proves nothing; absent if it is listed
      * @param presence {@code connected}, {@code active} (this node has no link to it, and votes or the newest blocks
-     *     show that it takes part), {@code absent} or {@code unknown}; older nodes leave it out
+     *     show that it takes part), {@code absent} or {@code unknown}
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record ValidatorView(

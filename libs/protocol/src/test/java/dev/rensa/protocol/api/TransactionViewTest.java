@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 class TransactionViewTest {
 
@@ -40,15 +38,6 @@ class TransactionViewTest {
     void shouldShowTheNetworkAsStatusDoes() throws JsonProcessingException {
         assertThat(JSON.readTree(JSON.writeValueAsString(WAITING)).get("networkId"))
                 .hasToString("\"9761e22f\"");
-    }
-
-    /** Nodes of the first version write a signed number; an upgrade is rolled out node by node. */
-    @ParameterizedTest
-    @CsvSource({"'\"9761e22f\"', 9761e22f", "-1755192785, 9761e22f", "1, 00000001"})
-    void shouldReadTheNetworkInBothForms(String written, String networkId) throws JsonProcessingException {
-        String json = JSON.writeValueAsString(WAITING).replace("\"9761e22f\"", written);
-
-        assertThat(JSON.readValue(json, TransactionView.class).networkId()).isEqualTo(networkId);
     }
 
     @Test
