@@ -148,22 +148,17 @@ final class PeerSearch implements AutoCloseable {
             HostLookups names) {
         NodeConfig.Discovery settings = config.discovery();
         List<CandidateSource> sources = new ArrayList<>();
-        if (settings.staticEnabled()) {
-            settings.staticPeers()
-                    .ifPresent(peers -> sources.add(new StaticSource(peers.stream()
-                            .map(text -> PeerAddress.parse(text.strip()))
-                            .toList())));
-        }
-        if (settings.dns().enabled()) {
-            settings.dns()
-                    .names()
-                    .ifPresent(wanted -> sources.add(new DnsSource(
-                            new SystemNameResolver(
-                                    names, settings.dns().server().map(PeerAddress::parse)),
-                            wanted,
-                            config.peer().port())));
-        }
-        if (settings.probe().enabled() && settings.probe().hosts().isPresent()) {
+        settings.staticPeers()
+                .ifPresent(peers -> sources.add(new StaticSource(peers.stream()
+                        .map(text -> PeerAddress.parse(text.strip()))
+                        .toList())));
+        settings.dns()
+                .names()
+                .ifPresent(wanted -> sources.add(new DnsSource(
+                        new SystemNameResolver(names, settings.dns().server().map(PeerAddress::parse)),
+                        wanted,
+                        config.peer().port())));
+        if (settings.probe().hosts().isPresent()) {
             ProbePlan plan = ProbePlan.parse(
                     settings.probe().hosts().get(),
                     settings.probe()

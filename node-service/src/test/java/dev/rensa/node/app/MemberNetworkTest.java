@@ -175,8 +175,6 @@ class MemberNetworkTest {
                 folder.resolve("genesis.json").toString(),
                 "rensa.members-file",
                 Files.writeString(list(name), founders()).toString(),
-                "rensa.discovery.probe.enabled",
-                "false",
                 "rensa.peer.port",
                 "0");
         NodeConfig config = new SmallRyeConfigBuilder()

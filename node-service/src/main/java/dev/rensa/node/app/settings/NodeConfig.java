@@ -206,10 +206,6 @@ public interface NodeConfig {
         @WithName("static")
         Optional<List<String>> staticPeers();
 
-        /** Whether that list is used. */
-        @WithDefault("true")
-        boolean staticEnabled();
-
         Dns dns();
 
         Probe probe();
@@ -222,10 +218,6 @@ public interface NodeConfig {
 
         /** Scanning names of a headless service. */
         interface Dns {
-
-            /** Whether nodes are found by DNS. */
-            @WithDefault("true")
-            boolean enabled();
 
             /**
              * DNS names of nodes. A name that begins with an underscore has SRV records, which include the ports. Other
@@ -255,10 +247,6 @@ public interface NodeConfig {
 
         /** Port probing. */
         interface Probe {
-
-            /** Whether nodes are found by TCP probing. */
-            @WithDefault("true")
-            boolean enabled();
 
             /** Names, addresses, ranges ({@code 10.0.0.5-10.0.0.9}) and networks ({@code 10.0.0.0/24}). */
             Optional<List<String>> hosts();

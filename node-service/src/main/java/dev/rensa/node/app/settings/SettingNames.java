@@ -7,6 +7,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
@@ -21,6 +22,13 @@ final class SettingNames {
 
     /** Settings of the other services may be in the same file, and the build tells its tests where its root is. */
     private static final List<String> FOREIGN = List.of("rensa.wallet.", "rensa.explorer.", "rensa.root");
+
+    /** The settings that 0.9 has removed, each with its upgrade step. */
+    private static final Map<String, String> REMOVED = Map.of(
+            "rensa.peer.tls.required", "Delete it, because every link uses TLS.",
+            "rensa.discovery.static-enabled", "Delete it. If it was false, leave rensa.discovery.static empty.",
+            "rensa.discovery.dns.enabled", "Delete it. If it was false, leave rensa.discovery.dns.names empty.",
+            "rensa.discovery.probe.enabled", "Delete it. If it was false, leave rensa.discovery.probe.hosts empty.");
 
     private static final String VARIABLE_PREFIX = "RENSA_";
 
@@ -41,26 +49,31 @@ final class SettingNames {
         return known;
     }
 
-    /** Reports unknown property names. */
+    /** Reports removed and unknown property names. */
     Optional<String> refuseProperties(Iterable<String> names) {
         for (String name : names) {
             String plain = INDEX.matcher(name).replaceAll("");
             if (plain.startsWith(PREFIX + ".")
                     && !known.contains(plain)
                     && FOREIGN.stream().noneMatch(plain::startsWith)) {
-                return Optional.of(
-                        "The setting " + name + " is not known. Did you mean " + nearest(plain, known) + "?");
+                return refuseRemoved(name)
+                        .or(() -> Optional.of(
+                                "The setting " + name + " is not known. Did you mean " + nearest(plain, known) + "?"));
             }
         }
         return Optional.empty();
     }
 
-    /** Reports mistyped environment variables. */
+    /** Reports removed and mistyped environment variables. */
     Optional<String> refuseVariables(Iterable<String> names) {
         List<String> variables = known.stream().map(SettingNames::variable).toList();
         for (String name : names) {
             if (!name.startsWith(VARIABLE_PREFIX) || variables.contains(name)) {
                 continue;
+            }
+            Optional<String> removed = refuseRemoved(name);
+            if (removed.isPresent()) {
+                return removed;
             }
             String nearest = nearest(name, variables);
             int letters = name.length() - VARIABLE_PREFIX.length();
@@ -70,6 +83,15 @@ final class SettingNames {
             }
         }
         return Optional.empty();
+    }
+
+    /** Takes the name of a property or of a variable. */
+    private static Optional<String> refuseRemoved(String name) {
+        return REMOVED.entrySet().stream()
+                .filter(removed -> variable(removed.getKey()).equals(variable(name)))
+                .findAny()
+                .map(removed -> "The setting " + name + " was removed in 0.9. " + removed.getValue()
+                        + " See docs/operate/upgrades.md#upgrade-to-09.");
     }
 
     private void collect(Class<?> group, String prefix) {

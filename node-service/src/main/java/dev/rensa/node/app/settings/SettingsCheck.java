@@ -30,7 +30,7 @@ public final class SettingsCheck {
 
     private static void refuse(Optional<String> complaint, String source) {
         complaint.ifPresent(sentence -> {
-            throw new CannotStartException(sentence + " It comes from " + source + ".");
+            throw new CannotStartException(sentence + " The setting comes from " + source + ".");
         });
     }
 }

@@ -9,6 +9,8 @@ import io.smallrye.config.SmallRyeConfigBuilder;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class SettingNamesTest {
 
@@ -51,6 +53,20 @@ class SettingNamesTest {
                 .contains("Did you mean rensa.mining.enabled?");
         assertThat(names.refuseVariables(List.of("RENSA_ADMIN_KYE")).orElseThrow())
                 .contains("Did you mean RENSA_ADMIN_KEY?");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "rensa.peer.tls.required, RENSA_PEER_TLS_REQUIRED, every link uses TLS",
+        "rensa.discovery.static-enabled, RENSA_DISCOVERY_STATIC_ENABLED, leave rensa.discovery.static empty",
+        "rensa.discovery.dns.enabled, RENSA_DISCOVERY_DNS_ENABLED, leave rensa.discovery.dns.names empty",
+        "rensa.discovery.probe.enabled, RENSA_DISCOVERY_PROBE_ENABLED, leave rensa.discovery.probe.hosts empty"
+    })
+    void shouldNameTheUpgradeStepOfARemovedSetting(String property, String variable, String step) {
+        String page = "docs/operate/upgrades.md#upgrade-to-09";
+
+        assertThat(names.refuseProperties(List.of(property)).orElseThrow()).contains(property, step, page);
+        assertThat(names.refuseVariables(List.of(variable)).orElseThrow()).contains(variable, step, page);
     }
 
     @Test
