@@ -14,6 +14,9 @@ import javax.naming.NamingException;
  * servers; or all of them from one given server. Relative names are looked for in the search domains. DNS is queried
  * each time, over TCP where an answer is too long for UDP.
  *
+ * <p>Netty's resolver cannot replace this class. It ignores the search domains for SRV records, which the chart's relative
+ * name needs, and it does not decode such records.
+ *
  * <p>The JVM caches the system's answers by default, and reads the setting once, at its first look-up: set the security
  * properties {@code networkaddress.cache.ttl} and {@code networkaddress.cache.negative.ttl} low before anything else.
  */
