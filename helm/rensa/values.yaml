@@ -110,8 +110,6 @@ node:
     existingSecret: ""
     # -- Whether connecting nodes must present a certificate
     mutual: true
-    # -- Whether nodes refuse plain links, which only releases before 0.4 need
-    required: false
   apiTls:
     # -- Secret with `tls.crt`, `tls.key` and `ca.crt` for `*.rensa-peers.NAMESPACE.svc` and `rensa-node.NAMESPACE.svc`. The nodes' API then also has TLS on port 8443, which wallet, explorer, backup and Ingress use
     existingSecret: ""

@@ -66,8 +66,7 @@ helm.sh/chart: {{ printf "%s-%s" .root.Chart.Name .root.Chart.Version | replace 
 {{- end }}
 
 {{/*
-The seed for a wallet or an explorer, unless the user names the nodes. It is a variable, because older images refuse a file with
-this setting. Takes (dict "root" $ "component" "wallet").
+The seed for a wallet or an explorer, unless the user names the nodes. Takes (dict "root" $ "component" "wallet").
 */}}
 {{- define "rensa.seedEnv" -}}
 {{- /* The seed has no TLS, so it would stand in for nodes whose certificate is wrong. */}}
@@ -283,9 +282,9 @@ topologySpreadConstraints:
 {{- end }}
 {{- end }}
 
-{{/* The default is left out, because older images refuse the setting. Takes (dict "root" $ "set" …). */}}
+{{/* Takes (dict "root" $ "set" …). */}}
 {{- define "rensa.logSettings" -}}
-{{- if eq (.root.Values.logFormat | default "text") "json" }}{{ $_ := set .set "rensa.log.format" "json" }}{{ end }}
+{{- if eq .root.Values.logFormat "json" }}{{ $_ := set .set "rensa.log.format" "json" }}{{ end }}
 {{- end }}
 
 {{/*
@@ -304,21 +303,20 @@ Takes (dict "root" $ "component" "wallet").
 {{- if and .Values.tests.enabled .Values.wallet.enabled .Values.wallet.admin.existingSecret }}true{{ end }}
 {{- end }}
 
-{{/* helm upgrade --reuse-values brings the values of an older chart, in which newer ones are missing. */}}
 {{- define "rensa.validatorsSecret" -}}
-{{- with .Values.node.validators }}{{ .existingSecret }}{{ end }}
+{{- .Values.node.validators.existingSecret | default "" }}
 {{- end }}
 
 {{- define "rensa.ownAdminKeys" -}}
-{{- with .Values.node.validators }}{{ if .ownAdminKeys }}true{{ end }}{{ end }}
+{{- if .Values.node.validators.ownAdminKeys }}true{{ end }}
 {{- end }}
 
 {{- define "rensa.armRules" -}}
-{{- with .Values.node.validators }}{{ with .armRules }}{{ int . }}{{ end }}{{ end }}
+{{- with .Values.node.validators.armRules }}{{ int . }}{{ end }}
 {{- end }}
 
 {{- define "rensa.backupClaim" -}}
-{{- with .Values.backup }}{{ .existingClaim }}{{ end }}
+{{- .Values.backup.existingClaim | default "" }}
 {{- end }}
 
 {{- define "rensa.genesisConfigMap" -}}

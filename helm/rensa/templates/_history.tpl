@@ -1,17 +1,16 @@
-{{/* helm upgrade --reuse-values brings the values of an older chart, in which these are missing. */}}
 {{- define "rensa.window" -}}
-{{- with .Values.node.history }}{{ .window | default "" }}{{ end }}
+{{- .Values.node.history.window | default "" }}
 {{- end }}
 
 {{/* The numbers of the pods that keep all blocks, for fromJsonArray. They are texts, because numbers of YAML are floating-point. */}}
 {{- define "rensa.keepAll" -}}
 {{- $pods := list }}
-{{- range (default dict .Values.node.history).keepAll }}{{ $pods = append $pods (int . | toString) }}{{ end }}
+{{- range .Values.node.history.keepAll }}{{ $pods = append $pods (int . | toString) }}{{ end }}
 {{- toJson $pods }}
 {{- end }}
 
 {{- define "rensa.allBlocksSize" -}}
-{{- with .Values.node.history }}{{ .allBlocksSize | default "" }}{{ end }}
+{{- .Values.node.history.allBlocksSize | default "" }}
 {{- end }}
 
 {{/* The number of pods that are not stopped. */}}
@@ -24,7 +23,7 @@ The secretKeyRef of the key that permits only the backup's hold. Nothing without
 It is optional, because a missing key must stop neither the nodes nor the backup. The hold then fails.
 */}}
 {{- define "rensa.holdKey" -}}
-{{- if and (.Values.backup).hold (not .Values.node.admin.existingSecret) -}}
+{{- if and .Values.backup.hold (not .Values.node.admin.existingSecret) -}}
 name: {{ include "rensa.validatorsSecret" . }}
 key: hold-key
 optional: true
@@ -33,11 +32,11 @@ optional: true
 
 {{/*
 Adds the window and the mode of synchronisation to the nodes' settings. All pods share one file, so an expression gives a pod its
-own value. Defaults are left out, because older images refuse them. Takes (dict "root" $ "set" …).
+own value. Takes (dict "root" $ "set" …).
 */}}
 {{- define "rensa.historySettings" -}}
 {{- $window := include "rensa.window" .root }}
-{{- $mode := (default dict .root.Values.node.sync).mode | default "auto" }}
+{{- $mode := .root.Values.node.sync.mode }}
 {{- with $window }}{{ $_ := set $.set "rensa.history.window" . }}{{ end }}
 {{- if ne $mode "auto" }}{{ $_ := set .set "rensa.sync.mode" $mode }}{{ end }}
 {{- range include "rensa.keepAll" .root | fromJsonArray }}
@@ -70,7 +69,7 @@ lead to any node, also to one that has lost its volume.
 
 {{/*
 The nodes' trusted block for a wallet or an explorer, unless it has its own. It then refuses a history that a restore has given up.
-It is a variable, because older images refuse a file with this setting. Takes (dict "root" $ "component" "wallet").
+Takes (dict "root" $ "component" "wallet").
 */}}
 {{- define "rensa.trustedBlockEnv" -}}
 {{- if not (include "rensa.override" (list .root .component (printf "rensa.%s.trusted-block" .component)) | fromJson) }}

@@ -1,15 +1,14 @@
-{{/* helm upgrade --reuse-values brings the values of an older chart, in which members is missing. */}}
 {{- define "rensa.memberName" -}}
-{{- (.Values.members).name | default "" }}
+{{- .Values.members.name | default "" }}
 {{- end }}
 
 {{- define "rensa.memberAddress" -}}
-{{- (.Values.members).address | default "" }}
+{{- .Values.members.address | default "" }}
 {{- end }}
 
 {{/* The list as the nodes get it. Editors on Windows add a byte order mark and carriage returns. */}}
 {{- define "rensa.memberList" -}}
-{{- (.Values.members).list | default "" | trimPrefix "\ufeff" | replace "\r\n" "\n" }}
+{{- .Values.members.list | default "" | trimPrefix "\ufeff" | replace "\r\n" "\n" }}
 {{- end }}
 
 {{/* The number that ./rensa members raises with each change, or nothing. Takes a list's text. */}}

@@ -84,7 +84,6 @@ value. Takes (list $ "node").
   "rensa.peer.tls.certificate" "node.tls.existingSecret"
   "rensa.peer.tls.key" "node.tls.existingSecret"
   "rensa.peer.tls.mutual" "node.tls.mutual"
-  "rensa.peer.tls.required" "node.tls.required"
   "rensa.discovery.probe.hosts" "node.discovery.probe.cidrs"
   "rensa.history.window" "node.history.window"
   "rensa.sync.mode" "node.sync.mode or node.history.keepAll"

@@ -1,6 +1,6 @@
 {{/* The Secret with the certificate of a wallet or an explorer. Takes its values. */}}
 {{- define "rensa.tlsSecret" -}}
-{{- with .tls }}{{ .existingSecret }}{{ end }}
+{{- .tls.existingSecret | default "" }}
 {{- end }}
 
 {{- define "rensa.scheme" -}}
@@ -21,13 +21,13 @@
 {{- $_ := set .set "quarkus.http.tls-configuration-name" "server" }}
 {{- $_ := set .set "quarkus.tls.server.key-store.pem.0.cert" (printf "%s/tls.crt" .folder) }}
 {{- $_ := set .set "quarkus.tls.server.key-store.pem.0.key" (printf "%s/tls.key" .folder) }}
-{{- /* The services follow certificates themselves. Revocation lists and images of 0.4 need this. */}}
+{{- /* The services follow certificates themselves. Revocation lists need this. */}}
 {{- $_ := set .set "quarkus.tls.server.reload-period" "1h" }}
 {{- end }}
 
 {{/* The Secret with the certificate of the nodes' API. TLS gets a second port, so it can be switched on without a pause. */}}
 {{- define "rensa.nodeApiSecret" -}}
-{{- with .Values.node.apiTls }}{{ .existingSecret }}{{ end }}
+{{- .Values.node.apiTls.existingSecret | default "" }}
 {{- end }}
 
 {{/* Takes (dict "root" $ "component" …). */}}

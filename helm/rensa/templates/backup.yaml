@@ -44,7 +44,7 @@ template:
           {{- include "rensa.factEnv" (list .root "backup" "rensa.trusted-block") | nindent 10 }}
           {{- end }}
           {{- if and (has "restore" .args) (not (has "--all" .args)) }}
-          # With any window, a restore begins at the newest state. Older images do that too, but refuse --newest-state.
+          # With any window, a restore begins at the newest state.
           - name: RENSA_HISTORY_WINDOW
             value: P30D
           {{- end }}
@@ -150,7 +150,7 @@ metadata:
   labels:
     {{- $labels | nindent 4 }}
 spec:
-  schedule: {{ .Values.backup.schedule | default "*/10 * * * *" | quote }}
+  schedule: {{ .Values.backup.schedule | quote }}
   concurrencyPolicy: Forbid
   {{- if .Values.node.stopped }}
   suspend: true

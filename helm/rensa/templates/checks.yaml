@@ -40,7 +40,7 @@
 {{- if and (include "rensa.allBlocksSize" .) (not (or $v.node.history.keepAll (include "rensa.backupClaim" .))) }}
 {{- fail "node.history.allBlocksSize is for the pods in node.history.keepAll and for verifying the backup, and there are neither: use node.persistence.size." }}
 {{- end }}
-{{- if and ($v.backup).hold (not (and (include "rensa.backupClaim" .) (or (include "rensa.validatorsSecret" .) $v.node.admin.existingSecret))) }}
+{{- if and $v.backup.hold (not (and (include "rensa.backupClaim" .) (or (include "rensa.validatorsSecret" .) $v.node.admin.existingSecret))) }}
 {{- fail "backup.hold needs backup.existingClaim, and a key: name the Secret with hold-key in node.validators.existingSecret, as the values of ./rensa genesis do." }}
 {{- end }}
 {{- if include "rensa.holdKey" . }}
@@ -89,7 +89,7 @@
 {{- range $kind := list "ingress" "httpRoute" }}
 {{- $entry := index $v $kind }}
 {{- if $entry.enabled }}
-{{- if not (or $entry.hosts.explorer $entry.hosts.wallet $entry.hosts.node ($v.signIn).enabled) }}
+{{- if not (or $entry.hosts.explorer $entry.hosts.wallet $entry.hosts.node $v.signIn.enabled) }}
 {{- fail (printf "%s.enabled is true, but there is no host: set %s.hosts.explorer, .wallet or .node." $kind $kind) }}
 {{- end }}
 {{- $hosts := values $entry.hosts | compact }}

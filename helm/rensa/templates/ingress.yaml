@@ -73,7 +73,7 @@ spec:
     - backendRefs:
         - name: {{ include "rensa.fullname" $ }}-{{ $component }}
           port: {{ index $ports $component }}
-      {{- with dig "requestTimeout" "0s" $.Values.httpRoute }}
+      {{- with $.Values.httpRoute.requestTimeout }}
       timeouts:
         request: {{ . }}
       {{- end }}

@@ -1,17 +1,12 @@
-{{/* helm upgrade --reuse-values brings the values of an older chart, in which node.discovery is missing. */}}
-{{- define "rensa.node.usesDns" -}}
-{{- if ne (toString ((.Values.node.discovery).dns).enabled) "false" }}true{{ end }}
-{{- end }}
-
 {{/* Adds the sources of peers to the nodes' settings. Takes (dict "root" $ "set" …). */}}
 {{- define "rensa.discoverySettings" -}}
-{{- if include "rensa.node.usesDns" .root }}
+{{- if .root.Values.node.discovery.dns.enabled }}
 {{- $peers := printf "_peer._tcp.%s" (include "rensa.peersName" .root) }}
 {{- $_ := set .set "rensa.discovery.dns.names" (printf "${chart.dns-names.${rensa.name}:%s,%s}" $peers (include "rensa.seedName" .root)) }}
 {{- /* The first pod omits the seed, which is itself: some networks drop a pod's connections to its own Service. */}}
 {{- $_ := set .set (printf "chart.dns-names.%s" (include "rensa.nodeName" (dict "root" .root "pod" "0"))) $peers }}
 {{- end }}
-{{- with ((.root.Values.node.discovery).probe).cidrs }}
+{{- with .root.Values.node.discovery.probe.cidrs }}
 {{- include "rensa.checkProbedAddresses" . }}
 {{- $_ := set $.set "rensa.discovery.probe.hosts" (join "," .) }}
 {{- include "rensa.checkProbeSettings" $.root }}
@@ -21,7 +16,7 @@
 {{- end }}
 
 {{- define "rensa.checkOtherSources" -}}
-{{- $hasSource := or (include "rensa.node.usesDns" .) .Values.node.extraEnvFrom }}
+{{- $hasSource := or .Values.node.discovery.dns.enabled .Values.node.extraEnvFrom }}
 {{- range list "static" "dns.names" "probe.hosts" "multicast.enabled" }}
 {{- $source := include "rensa.override" (list $ "node" (printf "rensa.discovery.%s" .)) | fromJson }}
 {{- $hasSource = or $hasSource $source.valueFrom (not (has (get $source "value") (list "" "false"))) }}
@@ -32,10 +27,6 @@
 {{- end }}
 
 {{- define "rensa.checkProbeSettings" -}}
-{{- $enabled := include "rensa.override" (list $ "node" "rensa.discovery.probe.enabled") | fromJson }}
-{{- if eq (get $enabled "value") "false" }}
-{{- fail (printf "%s switches off the probing of node.discovery.probe.cidrs: remove one of them." $enabled.where) }}
-{{- end }}
 {{- $ports := include "rensa.override" (list $ "node" "rensa.discovery.probe.ports") | fromJson }}
 {{- if not (has (get $ports "value") (list "" "7400")) }}
 {{- fail (printf "%s contradicts node.discovery.probe.cidrs, which probes port 7400: remove it, or name the ranges in rensa.discovery.probe.hosts instead." $ports.where) }}

@@ -17,7 +17,6 @@
 {{- if include "rensa.genesisConfigMap" . }}{{ $_ := set $set "rensa.genesis-file" (include "rensa.genesisFile" .) }}{{ end }}
 {{- with .Values.genesis.networkHash }}{{ $_ := set $set "rensa.network-hash" . }}{{ end }}
 {{- with include "rensa.armRules" . }}{{ $_ := set $set "rensa.arm-rules" . }}{{ end }}
-{{- if .Values.node.tls.required }}{{ $_ := set $set "rensa.peer.tls.required" true }}{{ end }}
 {{- if .Values.node.tls.existingSecret }}
 {{- $_ := set $set "rensa.peer.tls.certificate" "/etc/rensa/tls/tls.crt" }}
 {{- $_ := set $set "rensa.peer.tls.key" "/etc/rensa/tls/tls.key" }}

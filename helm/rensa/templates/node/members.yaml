@@ -11,7 +11,7 @@ data:
   members.txt: {{ include "rensa.memberList" . | toJson }}
 {{- end }}
 {{- if include "rensa.memberAddress" . }}
-{{- $type := (.Values.members.service).type | default "LoadBalancer" }}
+{{- $type := .Values.members.service.type }}
 ---
 # For the other members. It leads to the first pod even if that is not ready, because it needs them to become ready.
 apiVersion: v1
@@ -20,7 +20,7 @@ metadata:
   name: {{ include "rensa.fullname" . }}-member
   labels:
     {{- include "rensa.labels" (dict "root" $ "component" "node") | nindent 4 }}
-  {{- with (.Values.members.service).annotations }}
+  {{- with .Values.members.service.annotations }}
   annotations:
     {{- toYaml . | nindent 4 }}
   {{- end }}

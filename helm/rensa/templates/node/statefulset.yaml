@@ -89,7 +89,7 @@ spec:
             {{- include "rensa.factEnv" (list . "node" "rensa.peer.allowed-keys") | nindent 12 }}
             {{- include "rensa.factEnv" (list . "node" "rensa.trusted-block") | nindent 12 }}
             {{- if and $member (not (include "rensa.override" (list $ "node" "rensa.members-stay-removed") | fromJson)) }}
-            # Old values bring an earlier list. This is a variable, because older images refuse a file with the setting.
+            # Old values bring an earlier list.
             - name: RENSA_MEMBERS_STAY_REMOVED
               value: "true"
             {{- end }}

@@ -1,7 +1,7 @@
 {{/* The hosts for people by component, for fromJson. It is empty without sign-in. */}}
 {{- define "rensa.signIn.hosts" -}}
 {{- $hosts := dict }}
-{{- if (.Values.signIn).enabled }}
+{{- if .Values.signIn.enabled }}
 {{- range $component, $host := .Values.signIn.hosts }}{{ if $host }}{{ $_ := set $hosts $component $host }}{{ end }}{{ end }}
 {{- end }}
 {{- toJson $hosts }}
@@ -55,7 +55,7 @@
 
 {{/* Quarkus reads a slash as a step into the claim, unless the name is in quotes. The proxy reads a dot so. */}}
 {{- define "rensa.signIn.claimPath" -}}
-{{- $claim := .Values.signIn.rolesClaim | default "rensa_roles" }}
+{{- $claim := .Values.signIn.rolesClaim }}
 {{- contains "/" $claim | ternary (quote $claim) (replace "." "/" $claim) }}
 {{- end }}
 

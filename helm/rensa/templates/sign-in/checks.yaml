@@ -1,10 +1,7 @@
 {{- /* Rejects values with which sign-in cannot work, or can be bypassed. Renders nothing. */ -}}
 {{- $v := .Values }}
-{{- if ($v.signIn).enabled }}
+{{- if $v.signIn.enabled }}
 {{- $hosts := include "rensa.signIn.hosts" . | fromJson }}
-{{- if not $v.signIn.proxyImage }}
-{{- fail "signIn lacks the chart's defaults, because --reuse-values brings those of an older chart: use --reset-then-reuse-values." }}
-{{- end }}
 {{- range list "issuer" "signOutUrl" "existingSecret" }}
 {{- if not (get $v.signIn .) }}
 {{- fail (printf "signIn.enabled is true, but signIn.%s is empty: see docs/operate/sign-in.md." .) }}

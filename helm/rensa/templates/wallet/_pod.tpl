@@ -57,7 +57,6 @@ volumeMounts:
 
 {{/*
 Names the release's nodes as the wallet's own, unless the user replaces their source: that may lead to other organisations.
-It is a variable, because older images refuse a file with this setting.
 */}}
 {{- define "rensa.wallet.ownNodesEnv" -}}
 {{- $sources := dict }}
@@ -129,5 +128,5 @@ volumes:
 {{- end }}
 
 {{- define "rensa.wallet.backupClaim" -}}
-{{- if .Values.wallet.enabled }}{{ with .Values.wallet.backup }}{{ .existingClaim }}{{ end }}{{ end }}
+{{- if .Values.wallet.enabled }}{{ .Values.wallet.backup.existingClaim }}{{ end }}
 {{- end }}

@@ -16,7 +16,7 @@ template:
   metadata:
     labels:
       {{- include "rensa.podLabels" (dict "root" .root "component" "wallet-backup") | nindent 6 }}
-    {{- with (default dict .root.Values.backup).podAnnotations }}
+    {{- with .root.Values.backup.podAnnotations }}
     annotations:
       {{- toYaml . | nindent 6 }}
     {{- end }}
@@ -42,7 +42,7 @@ template:
           secretName: {{ $wallet.backup.existingSecret }}
           defaultMode: 0440
           items:
-            - key: {{ $wallet.backup.key | default "backup-passphrase" }}
+            - key: {{ $wallet.backup.key }}
               path: passphrase
 {{- end }}
 {{- if include "rensa.wallet.backupClaim" . }}
@@ -60,7 +60,7 @@ metadata:
   labels:
     {{- $labels | nindent 4 }}
 spec:
-  schedule: {{ $backup.schedule | default "5 * * * *" | quote }}
+  schedule: {{ $backup.schedule | quote }}
   concurrencyPolicy: Forbid
   {{- /* A run would disturb a restore. */}}
   {{- if eq (int .Values.wallet.replicas) 0 }}
@@ -70,7 +70,7 @@ spec:
     spec:
       # A run that cannot start or end would block all later ones.
       activeDeadlineSeconds: 21600
-      {{- $options := list "--keep" ($backup.keep | default 24 | int | toString) }}
+      {{- $options := list "--keep" ($backup.keep | int | toString) }}
       {{- include "rensa.wallet.job" (dict "root" $ "command" "backup" "options" $options) | nindent 6 }}
 ---
 # A manifest for kubectl create; see docs/operate/restore.md.

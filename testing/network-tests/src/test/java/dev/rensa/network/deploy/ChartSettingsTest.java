@@ -221,15 +221,6 @@ class ChartSettingsTest {
     }
 
     @Test
-    void shouldRequireTlsBetweenNodesWithoutASecret() {
-        var objects = Scenario.DEFAULT.render("--set", "node.tls.required=true");
-
-        assertThat(Scenario.find(objects, "ConfigMap", "rensa-node").settings())
-                .containsEntry("rensa.peer.tls.required", "true")
-                .doesNotContainKey("rensa.peer.tls.certificate");
-    }
-
-    @Test
     void shouldPassFurtherVariablesOn() {
         var objects =
                 Scenario.DEFAULT.render("--set", "wallet.extraEnv[0].name=TZ,wallet.extraEnv[0].value=Asia/Tokyo");

@@ -144,7 +144,6 @@ class ChartSignInTest {
         signIn.signOutUrl=                                        | signIn.signOutUrl is empty
         signIn.existingSecret=                                    | signIn.existingSecret is empty
         signIn.groups.explorer=null                               | would admit everybody
-        signIn.proxyImage=null                                    | use --reset-then-reuse-values
         signIn.hosts.wallet=,signIn.hosts.explorer=               | set signIn.hosts.wallet or .explorer
         signIn.hosts.wallet=explorer.example.com                  | is also the host of another service
         ingress.hosts.wallet=wallet.example.com                   | is also the host of another service

@@ -139,7 +139,6 @@ class ChartTest {
         node.discovery.dns.enabled=false                   | no other way to find each other
         node.discovery.probe.cidrs={10.244.0.0}            | does not match pattern
         node.discovery.probe.cidrs={10.1.0.0/16,10.2.0.0/24} | more than the 65,536 addresses
-        node.discovery.probe.cidrs={10.244.0.0/24},node.jvmOptions=-Drensa.discovery.probe.enabled=false | in node.jvmOptions switches off the probing
         node.discovery.probe.cidrs={10.244.0.0/24},node.extraEnv[0].name=RENSA_DISCOVERY_PROBE_PORTS,node.extraEnv[0].value=1 | which probes port 7400
         wallet.extraEnv[0].name=QUARKUS_HTTP_PORT,wallet.extraEnv[0].value=80 | QUARKUS_HTTP_PORT in wallet.extraEnv contradicts the ports
         explorer.window=9d,explorer.config.rensa\\.explorer\\.window=1d | in explorer.config contradicts explorer.window
@@ -218,8 +217,8 @@ class ChartTest {
         Set<String> known = new TreeSet<>();
         JsonNode schema = Manifest.YAML.readTree(Files.readString(CHART.resolve("values.schema.json")));
         collectSchema(schema, "", known);
-        // A parent chart sets these.
-        known.removeAll(Set.of("global", "enabled"));
+        // A parent chart sets the first two. A template refuses the third, and names its upgrade step.
+        known.removeAll(Set.of("global", "enabled", "node.tls.required"));
 
         assertThat(known).isEqualTo(values);
     }

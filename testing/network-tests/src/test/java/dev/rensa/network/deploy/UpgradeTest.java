@@ -8,7 +8,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -17,6 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** A release that is upgraded, or rolled back, asks for nothing that Kubernetes forbids to change. */
@@ -81,28 +81,29 @@ class UpgradeTest {
         }
     }
 
-    /** {@code helm upgrade --reuse-values} puts the defaults of the chart that is installed in the place of this one's. */
+    /** With {@code --reuse-values}, an older chart's defaults have the first value, or lack the others. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        node.tls.required=false                               | add --set node.tls.required=null
+        signIn=null,members=null,backup=null                  | Use --reset-then-reuse-values
+        node.config.rensa\\.peer\\.tls\\.required=true        | in node.config was removed in 0.9. Delete it, because every link
+        node.config.rensa\\.discovery\\.static-enabled=false  | also delete rensa.discovery.static
+        node.jvmOptions=-Drensa.discovery.dns.enabled=false   | set node.discovery.dns.enabled=false
+        node.extraEnv[0].name=RENSA_DISCOVERY_PROBE_ENABLED   | also delete node.discovery.probe.cidrs
+        wallet.config.rensa\\.wallet\\.shared-earnings=true   | earnings are always shared
+        wallet.config.rensa\\.wallet\\.packing\\.after=1h     | it had no effect
+        """)
+    void shouldNameTheUpgradeStepOfOldValues(String values, String step) {
+        var answer = KubeTools.helm("template", "rensa", KubeTools.CHART.toString(), "--set", values);
+
+        assertThat(answer.exitCode()).isNotZero();
+        assertThat(answer.errors()).contains(step, "docs/operate/upgrades.md#upgrade-to-09");
+    }
+
     @Test
-    void shouldInstallTheSameWithTheValuesOfTheReleasedChart() throws IOException {
-        Path released =
-                KubeTools.ROOT.resolve("testing/network-tests/src/test/resources/released/0.1/chart-values.yaml");
-        Files.copy(released, newer.resolve("values.yaml"), StandardCopyOption.REPLACE_EXISTING);
-
-        List<Manifest> upgraded = Scenario.DEFAULT.renderFrom(newer);
-
-        assertThat(upgraded)
-                .map(Manifest::toString)
-                .isEqualTo(Scenario.DEFAULT.objects().stream()
-                        .map(Manifest::toString)
-                        .toList());
-        for (Manifest object : upgraded) {
-            KubernetesModel.parse(object);
-            assertThat(object.tree().path("data"))
-                    .as(object.toString())
-                    .isEqualTo(Scenario.find(Scenario.DEFAULT.objects(), object.kind(), object.name())
-                            .tree()
-                            .path("data"));
-        }
+    void shouldTakeNullForARemovedValue() {
+        assertThat(Scenario.DEFAULT.render("--set", "node.tls.required=null"))
+                .hasSameSizeAs(Scenario.DEFAULT.objects());
     }
 
     /** What of an object must be the same for ever. */
