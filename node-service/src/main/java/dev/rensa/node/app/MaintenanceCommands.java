@@ -80,7 +80,6 @@ final class MaintenanceCommands {
           genesis --name NAME     create your own network; genesis --help lists the options
           validator-key           create your own validator's key, for a network of several organisations
           owner-key               create an account for genesis --owner
-          receipt FILE --genesis FILE   verify that a payment is final
 
         With --result FILE, backup, restore and join write their result as JSON, also after a failure.
         The node's settings apply: -Drensa.data-dir=…, RENSA_DATA_DIR, config/application.properties.

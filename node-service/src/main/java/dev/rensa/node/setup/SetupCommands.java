@@ -10,10 +10,10 @@ import java.util.function.Function;
 import picocli.CommandLine;
 import picocli.CommandLine.TypeConversionException;
 
-/** The commands {@code genesis}, {@code validator-key}, {@code owner-key} and {@code receipt}. */
+/** The commands {@code genesis}, {@code validator-key} and {@code owner-key}. */
 public final class SetupCommands {
 
-    private static final Set<String> NAMES = Set.of("genesis", "validator-key", "owner-key", "receipt");
+    private static final Set<String> NAMES = Set.of("genesis", "validator-key", "owner-key");
 
     private SetupCommands() {}
 
@@ -30,8 +30,7 @@ public final class SetupCommands {
         Object command = switch (arguments.getFirst()) {
             case "genesis" -> new GenesisCommand();
             case "validator-key" -> new ValidatorKeyCommand();
-            case "owner-key" -> new OwnerKeyCommand();
-            default -> new ReceiptCommand();
+            default -> new OwnerKeyCommand();
         };
         return new CommandLine(command)
                 .registerConverter(Long.class, text -> wholeNumber(text, Long::valueOf))

@@ -341,15 +341,13 @@ class SetupCommandsTest {
         assertThat(run("genesis", "--name", "x", "--supply", "0")).isEqualTo(1);
         assertThat(run("genesis", "--name", "x", "--validators", "64")).isEqualTo(1);
         assertThat(run("genesis", "--name", "x", "--owner", "nobody")).isEqualTo(1);
-        assertThat(run("receipt", "nowhere.json", "--genesis", "nowhere.json")).isEqualTo(1);
 
         assertThat(text())
                 .contains("Missing required option: '--name=")
                 .contains("--supply must be a number")
                 .contains("--supply must be more than 0")
                 .contains("--validators must be 1 to 63, not 64")
-                .contains("--owner is invalid")
-                .contains("The file nowhere.json cannot be read");
+                .contains("--owner is invalid");
         assertThat(directory.resolve("network")).doesNotExist();
     }
 

@@ -63,7 +63,7 @@ public record ReceiptText(Receipt receipt, Genesis genesis) {
     }
 
     /** The block's hash, the epoch, and which of its validators have signed. */
-    public List<String> signers() {
+    private List<String> signers() {
         Validators validators = receipt.validators(genesis);
         long epoch = receipt.changes().size();
         List<PublicKey> signers = receipt.certificate().votes(validators).stream()
