@@ -27,12 +27,19 @@ final class BoundedTls extends SslHandler {
     /** RFC 8446 §6.1: how an unencrypted close_notify or user_canceled begins. */
     private static final byte[] PLAIN_WARNING = {21, 3, 3, 0, 2, 1};
 
+    /**
+     * Less than the JDK puts into one record. With Netty's 16 KiB, a rest is always carried into the next record, and
+     * with it the completion of each write. A slow reader would then show no progress until the whole queue is sent.
+     */
+    private static final int RECORD_BYTES = 16_000;
+
     private final int maxBytes;
     private int bytesWithoutData;
     private boolean sawData;
 
     BoundedTls(SSLEngine engine) {
         super(withoutFiniteFields(engine));
+        setWrapDataSize(RECORD_BYTES);
         maxBytes = engine.getUseClientMode() || engine.getNeedClientAuth() ? MAX_BYTES_WITH_CERTIFICATES : MAX_BYTES;
     }
 
