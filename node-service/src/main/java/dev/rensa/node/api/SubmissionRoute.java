@@ -4,7 +4,6 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.ObjectReader;
 import com.fasterxml.jackson.databind.ObjectWriter;
-import dev.rensa.protocol.api.BatchView;
 import dev.rensa.protocol.api.Problem;
 import dev.rensa.protocol.api.TransactionRequest;
 import dev.rensa.protocol.api.route.NodeApi;
@@ -20,10 +19,8 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.event.Observes;
 import java.io.IOException;
 import java.util.Locale;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Serves the usual form of {@code POST /transactions} and short packed batches without Jakarta REST, whose filters and
@@ -48,7 +45,7 @@ class SubmissionRoute {
     private final SubmissionResource submissions;
     private final ProblemMappers problems;
     private final ObjectReader requests;
-    private final ObjectWriter batches;
+    private final ObjectWriter answers;
 
     /** Submits a body, and gives the body of the response. It has submitted nothing if it throws. */
     @FunctionalInterface
@@ -60,7 +57,7 @@ class SubmissionRoute {
         this.submissions = submissions;
         this.problems = problems;
         this.requests = json.readerFor(TransactionRequest.class);
-        this.batches = json.writerFor(BatchView.class);
+        this.answers = json.writer();
     }
 
     void register(@Observes Router router) {
@@ -113,22 +110,21 @@ class SubmissionRoute {
     }
 
     private CompletionStage<byte[]> submitOne(byte[] body) throws IOException {
-        return submissions.submit(read(body), false).thenApply(PlainSubmission::write);
+        return submissions
+                .submit(requests.<TransactionRequest>readValue(body), false)
+                .thenApply(this::write);
     }
 
     private CompletionStage<byte[]> submitBatch(byte[] body) {
-        return submissions.submitShort(body).thenApply(view -> {
-            try {
-                return batches.writeValueAsBytes(view);
-            } catch (JsonProcessingException e) {
-                throw new IllegalStateException("could not write the answer to a batch", e);
-            }
-        });
+        return submissions.submitShort(body).thenApply(this::write);
     }
 
-    private @Nullable TransactionRequest read(byte[] body) throws IOException {
-        Optional<TransactionRequest> plain = PlainSubmission.read(body);
-        return plain.isPresent() ? plain.get() : requests.readValue(body);
+    private byte[] write(Object view) {
+        try {
+            return answers.writeValueAsBytes(view);
+        } catch (JsonProcessingException e) {
+            throw new IllegalStateException("could not write the answer to a submission", e);
+        }
     }
 
     private static void respond(RoutingContext routing, byte[] json) {
