@@ -107,7 +107,7 @@
         <test.jvm.arguments>-XX:+UseSerialGC -Xmn256m -XX:MetaspaceSize=1g -XX:ReservedCodeCacheSize=1g ${test.jvm.compiler} ${test.jvm.pages} ${test.jvm.tmpdir} -da:org.postgresql... --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</test.jvm.arguments>
 
         <test.timeout>10m</test.timeout>
-        <!-- The JUnit tags that select *Test and *IT classes. CONTRIBUTING.md explains them. By default a build runs
+        <!-- The JUnit tags that select *Test and *IT classes. docs/internals/testing.md explains them. By default a build runs
              what needs only a JDK, and the demo. -->
         <test.tags>!(postgres | browser | system | slow | long)</test.tags>
         <it.tags>smoke</it.tags>

@@ -1,4 +1,4 @@
-# Gives a check its Kubernetes cluster. CONTRIBUTING.md explains the variables. The caller is in the checkout's root.
+# Gives a check its Kubernetes cluster. docs/internals/testing.md explains the variables. The caller is in the checkout's root.
 
 # Installs the Debian packages that are missing.
 ci_install() {
@@ -23,7 +23,7 @@ ci_cluster_choose() {
     elif command -v kind >/dev/null; then
         disposable=$PWD/.ci/kind
     else
-        echo "The tests on Kubernetes need kind and Docker, or a cluster. See CONTRIBUTING.md." >&2
+        echo "The tests on Kubernetes need kind and Docker, or a cluster. See docs/internals/testing.md#on-kubernetes" >&2
         exit 1
     fi
     # The two commands below are split into words.

@@ -1,4 +1,4 @@
-# CONTRIBUTING.md says what an update of the services' libraries or of the pages' bundles needs besides.
+# docs/internals/releasing.md says what an update of the services' libraries or of the pages' bundles needs besides.
 version: 2
 updates:
   - package-ecosystem: maven

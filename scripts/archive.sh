@@ -39,7 +39,7 @@ archive_command() {
     ) || fail "The archive could not be written to $folder. The reason is above."
     say "The archive is $folder/$name.tar.gz."
     root=$programs archive_runs_on_macos \
-        || say "It runs only on Linux, because the build lacks $MAVEN_MACOS_LIBRARY. CONTRIBUTING.md says how to add it." >&2
+        || say "It runs only on Linux, because the build lacks $MAVEN_MACOS_LIBRARY. docs/internals/releasing.md says how to add it." >&2
     rm -rf "${root:?}/$ARCHIVE_BUILD"
 }
 

@@ -46,7 +46,7 @@ Usage: ./rensa test [WHAT] [options]
   checks                      only the static checks
   scripts [--write]           only those of shell, Python and JavaScript; --write formats them
   CLASS[#METHOD]              one class or one test
-  cluster                     the chart, on the cluster that KUBECONFIG names; see CONTRIBUTING.md
+  cluster                     the chart, on the cluster that KUBECONFIG names; see docs/internals/testing.md
   upgrade                     replace validators and wallets of the last release one by one, under load
   aged                        the tests of released data, with a clock that is 400 days ahead
   native                      build the native programs, and play the demo and other stories on them

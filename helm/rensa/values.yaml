@@ -26,7 +26,7 @@ genesis:
   networkHash: ""
 
 members:
-  # -- The list of members, from `--set-file members.list=members.txt`. It closes the network to all others. A change restarts no pod (docs/operate/members-kubernetes.md)
+  # -- The list of members, from `--set-file members.list=members.txt`. It closes the network to all others. A change restarts no pod (docs/operate/members.md#on-kubernetes)
   list: ""
   # -- This member's name in the list, which is that of pod 0. Further pods are `NAME-1`, `NAME-2` and so on
   name: ""

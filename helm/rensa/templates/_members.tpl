@@ -100,7 +100,7 @@ operations on bits. No message repeats a line, because it may contain a private 
 {{- range $pod := untilStep 1 (int .Values.node.replicas) 1 | toStrings }}
 {{- $follower := include "rensa.nodeName" (dict "root" $ "pod" $pod) }}
 {{- if or (not (has $follower $names)) (and $keys (not (hasKey $keys (printf "node-%s.key" $pod)))) }}
-{{- fail (printf "The members would refuse pod %s. It needs a line for %s in members.list, and its key as node-%[1]s.key in the Secret %[3]s: add both (docs/operate/members-kubernetes.md), or lower node.replicas." $pod $follower $secret) }}
+{{- fail (printf "The members would refuse pod %s. It needs a line for %s in members.list, and its key as node-%[1]s.key in the Secret %[3]s: add both (docs/operate/members.md#on-kubernetes), or lower node.replicas." $pod $follower $secret) }}
 {{- end }}
 {{- end }}
 {{- end }}

@@ -16,6 +16,6 @@ final class EarlierDatabase {
         return "the database is of an earlier release." + warning
                 + " For a backup, start the earlier release, and download one under Administration on its page."
                 + " Or stop the wallet, " + copy + ", and keep the master secret or passphrase with the copy."
-                + " See docs/operate/upgrades.md#without-helm-upgrade";
+                + " See docs/operate/upgrades.md#convert-the-wallets-payments";
     }
 }
