@@ -23,7 +23,7 @@ x-service: &service
 
 x-node: &node
   <<: *service
-  image: ${RENSA_REGISTRY:-}rensa/node:${RENSA_TAG:-0.8.0-SNAPSHOT}
+  image: ${RENSA_REGISTRY:-}rensa/node:${RENSA_TAG:-0.9.0-SNAPSHOT}
 
 x-node-environment: &node-environment
   QUARKUS_HTTP_HOST: 0.0.0.0
@@ -70,7 +70,7 @@ services:
 
   wallet:
     <<: *service
-    image: ${RENSA_REGISTRY:-}rensa/wallet:${RENSA_TAG:-0.8.0-SNAPSHOT}
+    image: ${RENSA_REGISTRY:-}rensa/wallet:${RENSA_TAG:-0.9.0-SNAPSHOT}
     environment:
       QUARKUS_HTTP_HOST: 0.0.0.0
       QUARKUS_MANAGEMENT_HOST: 0.0.0.0
@@ -88,7 +88,7 @@ services:
 
   explorer:
     <<: *service
-    image: ${RENSA_REGISTRY:-}rensa/explorer:${RENSA_TAG:-0.8.0-SNAPSHOT}
+    image: ${RENSA_REGISTRY:-}rensa/explorer:${RENSA_TAG:-0.9.0-SNAPSHOT}
     environment:
       QUARKUS_HTTP_HOST: 0.0.0.0
       QUARKUS_MANAGEMENT_HOST: 0.0.0.0

@@ -5,7 +5,7 @@
 
     <groupId>dev.rensa</groupId>
     <artifactId>rensa-parent</artifactId>
-    <version>0.8.0-SNAPSHOT</version>
+    <version>0.9.0-SNAPSHOT</version>
     <packaging>pom</packaging>
 
     <name>Rensa</name>

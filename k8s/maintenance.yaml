@@ -25,7 +25,7 @@ spec:
       type: RuntimeDefault
   containers:
     - name: node
-      image: rensa/node:0.8.0-SNAPSHOT
+      image: rensa/node:0.9.0-SNAPSHOT
       # Or [export, /var/lib/rensa/chain.rensa], or [import, /var/lib/rensa/chain.rensa].
       args: [verify]
       env:

@@ -12,7 +12,7 @@
     <properties>
         <maven.compiler.release>17</maven.compiler.release>
         <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
-        <rensa.version>0.8.0-SNAPSHOT</rensa.version>
+        <rensa.version>0.9.0-SNAPSHOT</rensa.version>
         <exec.mainClass>example.Cafe</exec.mainClass>
     </properties>
 

@@ -1,6 +1,6 @@
 # The images of ./rensa images --native. They ignore jvmOptions, and their heap is half of the memory limit.
 image:
-  tag: 0.8.0-SNAPSHOT-native
+  tag: 0.9.0-SNAPSHOT-native
 node:
   resources:
     requests:

@@ -8,7 +8,7 @@ metadata:
     app.kubernetes.io/instance: rensa
     app.kubernetes.io/component: explorer
     app.kubernetes.io/part-of: rensa
-    app.kubernetes.io/version: "0.8.0-SNAPSHOT"
+    app.kubernetes.io/version: "0.9.0-SNAPSHOT"
     app.kubernetes.io/managed-by: kustomize
 spec:
   replicas: 1
@@ -30,7 +30,7 @@ spec:
         app.kubernetes.io/managed-by: kustomize
         app.kubernetes.io/name: rensa
         app.kubernetes.io/part-of: rensa
-        app.kubernetes.io/version: 0.8.0-SNAPSHOT
+        app.kubernetes.io/version: 0.9.0-SNAPSHOT
       annotations:
         checksum/config: 21468e4d0d9b4f638b42e156f62f97d0b01381a489fa668843c6010348b360a1
     spec:
@@ -50,7 +50,7 @@ spec:
       terminationGracePeriodSeconds: 30
       containers:
         - name: explorer
-          image: rensa/explorer:0.8.0-SNAPSHOT
+          image: rensa/explorer:0.9.0-SNAPSHOT
           imagePullPolicy: IfNotPresent
           securityContext:
             allowPrivilegeEscalation: false

@@ -8,7 +8,7 @@ metadata:
     app.kubernetes.io/instance: rensa
     app.kubernetes.io/component: explorer
     app.kubernetes.io/part-of: rensa
-    app.kubernetes.io/version: "0.8.0-SNAPSHOT"
+    app.kubernetes.io/version: "0.9.0-SNAPSHOT"
     app.kubernetes.io/managed-by: kustomize
 spec:
   type: ClusterIP

@@ -8,7 +8,7 @@ metadata:
     app.kubernetes.io/instance: rensa
     app.kubernetes.io/component: node
     app.kubernetes.io/part-of: rensa
-    app.kubernetes.io/version: "0.8.0-SNAPSHOT"
+    app.kubernetes.io/version: "0.9.0-SNAPSHOT"
     app.kubernetes.io/managed-by: kustomize
 spec:
   replicas: 3
@@ -32,7 +32,7 @@ spec:
         app.kubernetes.io/managed-by: kustomize
         app.kubernetes.io/name: rensa
         app.kubernetes.io/part-of: rensa
-        app.kubernetes.io/version: 0.8.0-SNAPSHOT
+        app.kubernetes.io/version: 0.9.0-SNAPSHOT
       annotations:
         checksum/config: c907128239cfc90ff73babc9113fa66bf03f98d60f7753365863a55a7192abf4
         checksum/genesis: e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855
@@ -62,7 +62,7 @@ spec:
               app.kubernetes.io/component: node
       containers:
         - name: node
-          image: rensa/node:0.8.0-SNAPSHOT
+          image: rensa/node:0.9.0-SNAPSHOT
           imagePullPolicy: IfNotPresent
           securityContext:
             allowPrivilegeEscalation: false

@@ -8,7 +8,7 @@ metadata:
     app.kubernetes.io/instance: rensa
     app.kubernetes.io/component: wallet
     app.kubernetes.io/part-of: rensa
-    app.kubernetes.io/version: "0.8.0-SNAPSHOT"
+    app.kubernetes.io/version: "0.9.0-SNAPSHOT"
     app.kubernetes.io/managed-by: kustomize
 spec:
   replicas: 1
@@ -30,7 +30,7 @@ spec:
         app.kubernetes.io/managed-by: kustomize
         app.kubernetes.io/name: rensa
         app.kubernetes.io/part-of: rensa
-        app.kubernetes.io/version: 0.8.0-SNAPSHOT
+        app.kubernetes.io/version: 0.9.0-SNAPSHOT
       annotations:
         checksum/config: 790799e62efbefdd4015e82911f8dbbf5d13328d97802023a98d638bb73b73cb
     spec:
@@ -50,7 +50,7 @@ spec:
       terminationGracePeriodSeconds: 30
       containers:
         - name: wallet
-          image: rensa/wallet:0.8.0-SNAPSHOT
+          image: rensa/wallet:0.9.0-SNAPSHOT
           imagePullPolicy: IfNotPresent
           securityContext:
             allowPrivilegeEscalation: false

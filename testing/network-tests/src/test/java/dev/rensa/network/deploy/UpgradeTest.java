@@ -42,7 +42,7 @@ class UpgradeTest {
             for (Path file : files.filter(Files::isRegularFile).toList()) {
                 Path copy = newer.resolve(KubeTools.CHART.relativize(file).toString());
                 Files.createDirectories(copy.getParent());
-                Files.writeString(copy, Files.readString(file).replace("0.8.0-SNAPSHOT", "9.8.7"));
+                Files.writeString(copy, Files.readString(file).replace("0.9.0-SNAPSHOT", "9.8.7"));
             }
         }
     }
