@@ -1,17 +1,11 @@
 package dev.rensa.wallet.app;
 
-import io.quarkus.runtime.StartupEvent;
 import io.smallrye.config.ConfigValidationException;
 import io.smallrye.config.ConfigValidationException.Problem;
-import jakarta.annotation.Priority;
-import jakarta.enterprise.event.Observes;
-import jakarta.inject.Singleton;
-import jakarta.interceptor.Interceptor;
 import java.util.Map;
 import org.eclipse.microprofile.config.Config;
 
 /** Refuses the settings that the last release has accepted, and names their upgrade step. */
-@Singleton
 final class RemovedSettings {
 
     private static final String NO_PACKING = "The wallet does not pack payments.";
@@ -23,8 +17,10 @@ final class RemovedSettings {
             "rensa.wallet.packing.max-delay", NO_PACKING,
             "rensa.wallet.shared-earnings", "Earnings are always shared.");
 
-    /** Runs before the database is migrated. It asks for each name, because that also finds environment variables. */
-    void refuse(@Observes @Priority(Interceptor.Priority.PLATFORM_BEFORE) StartupEvent start, Config config) {
+    private RemovedSettings() {}
+
+    /** Asks for each name, because that also finds environment variables. */
+    static void refuse(Config config) {
         Problem[] problems = REASONS.keySet().stream()
                 .filter(name -> config.getOptionalValue(name, String.class).isPresent())
                 .sorted()

@@ -119,10 +119,13 @@ class WalletWiring {
             @DataSource("sqlite-writer") AgroalDataSource sqliteWriter,
             Flyway sqliteSchema,
             @DataSource(POSTGRESQL) Instance<AgroalDataSource> postgresql,
-            @FlywayDataSource(POSTGRESQL) Instance<Flyway> postgresqlSchema) {
+            @FlywayDataSource(POSTGRESQL) Instance<Flyway> postgresqlSchema,
+            Config settings) {
         if (CommandStart.isBackup()) {
             return besideTheWallet(config.postgresql().enabled() ? postgresqlSchema.get() : sqliteSchema);
         }
+        // This comes before the migration, which cannot be undone.
+        RemovedSettings.refuse(settings);
         if (config.postgresql().enabled()) {
             PatientMigration.run(
                     postgresqlSchema.get(),

@@ -2,7 +2,6 @@ package dev.rensa.wallet.app;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.quarkus.runtime.StartupEvent;
 import io.smallrye.config.ConfigValidationException;
 import io.smallrye.config.EnvConfigSource;
 import io.smallrye.config.PropertiesConfigSource;
@@ -29,7 +28,7 @@ class WalletConfigTest {
                                 : new EnvConfigSource(setting, 100))
                 .build();
 
-        assertThatThrownBy(() -> new RemovedSettings().refuse(new StartupEvent(), config))
+        assertThatThrownBy(() -> RemovedSettings.refuse(config))
                 .isInstanceOf(ConfigValidationException.class)
                 .hasMessageContainingAll(name + " no longer exists", "docs/operate/upgrades.md#upgrade-to-09");
     }
