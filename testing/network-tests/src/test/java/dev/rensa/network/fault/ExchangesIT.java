@@ -23,14 +23,15 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Random;
 import java.util.Set;
+import java.util.SplittableRandom;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -41,12 +42,15 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * A café sells 10 points for 7 mon, again and again, and a hotel buys them. Each has its own wallet service. Every sixth
- * offer lasts only a second, and the hotel answers around its deadline. The other 1,000 must all be exchanged.
+ * offer lasts only two seconds, and the hotel answers around its deadline. The other 1,000 must all be exchanged. Each
+ * fault has its own share of the offers, and strikes while some of them are open.
  */
 @Tag("long")
 class ExchangesIT {
 
-    private static final int OFFERS = 1_200;
+    private static final int FAULTS = 8;
+    private static final int OFFERS_PER_FAULT = 150;
+    private static final int OFFERS = FAULTS * OFFERS_PER_FAULT;
     private static final int CLIENTS = 16;
     private static final long POINTS = 10;
     private static final long PRICE = 7;
@@ -55,7 +59,7 @@ class ExchangesIT {
     @TempDir
     Path directory;
 
-    private final AtomicInteger next = new AtomicInteger();
+    private final AtomicInteger begun = new AtomicInteger();
     private final Map<Integer, Exchange> done = new ConcurrentHashMap<>();
     private final Set<LocalService> frozen = new HashSet<>();
     private final long seed = Long.getLong("seed", System.nanoTime());
@@ -69,6 +73,21 @@ class ExchangesIT {
         boolean isPaid() {
             return take.path("state").asText().equals("final");
         }
+
+        boolean isPlaced() {
+            return offer.path("state").asText().equals("final");
+        }
+
+        /** {@code paid}, or the code of the refusal or of the transfer's end. */
+        String outcome() {
+            return isPaid()
+                    ? "paid"
+                    : take.path(take.has("code") ? "code" : "reasonCode").asText();
+        }
+    }
+
+    private interface Fault {
+        void strike() throws Exception;
     }
 
     private record Party(LocalWallet service, PatientClient client, String path, String address) {}
@@ -89,21 +108,14 @@ class ExchangesIT {
         System.out.println("seed " + seed);
         open();
 
-        try (ExecutorService clients = Executors.newVirtualThreadPerTaskExecutor()) {
-            List<Future<?>> work = IntStream.range(0, CLIENTS)
-                    .<Future<?>>mapToObj(_ -> clients.submit(this::exchangeAll))
-                    .toList();
-            causeFaults(work);
-            for (Future<?> client : work) {
-                client.get();
-            }
-        }
+        exchangeDuringFaults();
 
         Await.until(
                 "the café has released its late holds",
                 Patience.BOUND,
                 () -> "some are open",
                 () -> cafe.client().get(cafe.path() + "/holds").path("holds").isEmpty());
+        assertRaces();
         repeatAll();
         assertStatements();
         cafe.service().awaitAllWorkDone();
@@ -149,16 +161,18 @@ class ExchangesIT {
                 wallet.path("address").asText());
     }
 
-    private void exchangeAll() {
-        for (int number = next.getAndIncrement(); number < OFFERS; number = next.getAndIncrement()) {
-            JsonNode offer = offer(number);
-            if (isRace(number) && offer.path("state").asText().equals("final")) {
-                long answerAt =
-                        offer.at("/operations/0/hold/deadlineMillis").asLong() - new Random(seed + number).nextInt(300);
-                Patience.until("the deadline is near", () -> System.currentTimeMillis() >= answerAt);
-            }
-            done.put(number, new Exchange(offer, take(number, offer)));
+    private void exchange() {
+        int number = begun.getAndIncrement();
+        JsonNode offer = offer(number);
+        if (isRace(number) && offer.path("state").asText().equals("final")) {
+            long answerAt = deadlineMillis(offer) + new SplittableRandom(seed + number).nextInt(-1_000, 200);
+            Patience.until("the deadline is near", () -> System.currentTimeMillis() >= answerAt);
         }
+        done.put(number, new Exchange(offer, take(number, offer)));
+    }
+
+    private static long deadlineMillis(JsonNode offer) {
+        return offer.at("/operations/0/hold/deadlineMillis").asLong();
     }
 
     private static boolean isRace(int number) {
@@ -168,11 +182,11 @@ class ExchangesIT {
     private JsonNode offer(int number) {
         String body =
                 "{'recipient':'%s','asset':'POINT','amount':%d,'price':{'amount':%d},'seconds':%d,'memo':'%d','fee':0}"
-                        .formatted(hotel.address(), POINTS, PRICE, isRace(number) ? 1 : 3_600, number);
+                        .formatted(hotel.address(), POINTS, PRICE, isRace(number) ? 2 : 3_600, number);
         return cafe.client().pay(cafe.path() + "/holds", "offer-" + number, body);
     }
 
-    /** The hotel's best node may lack the offer's block for a moment, so it waits until it sees a lasting offer. */
+    /** The hotel's best node may lack the offer's block for a moment, so it asks again until the deadline. */
     private JsonNode take(int number, JsonNode offer) {
         if (!offer.path("state").asText().equals("final")) {
             return offer;
@@ -182,45 +196,65 @@ class ExchangesIT {
         return Patience.await()
                 .until(
                         () -> hotel.client().pay(path, "take-" + number, "{'fee':0}"),
-                        answer ->
-                                isRace(number) || !answer.path("code").asText().equals("unknown-hold"));
+                        answer -> !answer.path("code").asText().equals("unknown-hold")
+                                || System.currentTimeMillis() > deadlineMillis(offer));
     }
 
-    private void causeFaults(List<Future<?>> work) throws IOException, InterruptedException {
+    private void exchangeDuringFaults() throws Exception {
         Path data = directory.resolve("hotel");
         Path snapshot = directory.resolve("snapshot");
-        awaitOffer(100, work);
-        restart(cafe.service());
-        awaitOffer(250, work);
-        hotel.service().kill();
-        run("cp", "-a", data.toString(), snapshot.toString());
-        hotel.service().start();
-        awaitOffer(400, work);
-        freeze(cafe.service());
-        awaitOffer(500, work);
-        restart(network.nodes().get(0));
-        awaitOffer(650, work);
-        hotel.service().kill();
-        Files.move(data, directory.resolve("lost"));
-        Files.move(snapshot, data);
-        hotel.service().start();
-        awaitOffer(800, work);
-        freeze(network.nodes().get(1));
-        awaitOffer(900, work);
-        freeze(hotel.service());
-        awaitOffer(1_000, work);
-        restart(cafe.service());
+        exchangeDuring(() -> restart(cafe.service()));
+        exchangeDuring(() -> {
+            kill(hotel.service());
+            run("cp", "-a", data.toString(), snapshot.toString());
+            hotel.service().start();
+        });
+        exchangeDuring(() -> freeze(cafe.service()));
+        exchangeDuring(() -> restart(network.nodes().get(0)));
+        exchangeDuring(() -> {
+            kill(hotel.service());
+            Files.move(data, directory.resolve("lost"));
+            Files.move(snapshot, data);
+            hotel.service().start();
+        });
+        exchangeDuring(() -> freeze(network.nodes().get(1)));
+        exchangeDuring(() -> freeze(hotel.service()));
+        exchangeDuring(() -> restart(cafe.service()));
+        assertThat(done).hasSize(OFFERS);
     }
 
-    /** A client that has ended early has failed, and the caller then reports its reason. */
-    private void awaitOffer(int number, List<Future<?>> work) {
-        Patience.until(
-                "offer " + number + " is made",
-                () -> next.get() >= number || work.stream().anyMatch(Future::isDone));
+    /** Makes the next share of the offers. The fault strikes when a third of them have begun. */
+    private void exchangeDuring(Fault fault) throws Exception {
+        int strikeAt = begun.get() + OFFERS_PER_FAULT / 3;
+        ExecutorService clients = Executors.newFixedThreadPool(CLIENTS);
+        try {
+            List<Future<?>> work = IntStream.range(0, OFFERS_PER_FAULT)
+                    .<Future<?>>mapToObj(_ -> clients.submit(this::exchange))
+                    .toList();
+            Patience.until("offer " + strikeAt + " has begun", () -> begun.get() >= strikeAt);
+            fault.strike();
+            for (Future<?> exchange : work) {
+                exchange.get();
+            }
+        } finally {
+            clients.shutdownNow();
+        }
     }
 
-    private static void restart(LocalService service) {
+    private void assertOpenWork() {
+        int finished = done.size();
+        assertThat(begun.get())
+                .as("begun exchanges, of which a fault must meet an open one")
+                .isGreaterThan(finished);
+    }
+
+    private void kill(LocalService service) {
         service.kill();
+        assertOpenWork();
+    }
+
+    private void restart(LocalService service) {
+        kill(service);
         service.start();
         service.awaitReady();
     }
@@ -230,6 +264,7 @@ class ExchangesIT {
         long end = System.currentTimeMillis() + 6_000;
         frozen.add(service);
         signal("-STOP", service);
+        assertOpenWork();
         Patience.until("the freeze is over", () -> System.currentTimeMillis() >= end);
         signal("-CONT", service);
         frozen.remove(service);
@@ -241,6 +276,17 @@ class ExchangesIT {
 
     private static void run(String... command) throws IOException, InterruptedException {
         assertThat(new ProcessBuilder(command).inheritIO().start().waitFor()).isZero();
+    }
+
+    /** A race is lost only by the deadline. After it, the café may already have released the hold. */
+    private void assertRaces() {
+        Map<String, Long> outcomes = done.entrySet().stream()
+                .filter(each -> isRace(each.getKey()) && each.getValue().isPlaced())
+                .collect(Collectors.groupingBy(each -> each.getValue().outcome(), Collectors.counting()));
+        System.out.println("races " + outcomes);
+        assertThat(outcomes.keySet())
+                .contains("paid", "deadline-passed")
+                .isSubsetOf("paid", "deadline-passed", "unknown-hold");
     }
 
     /** Every request gets its first answer again, also one that the hotel's database has lost. */
@@ -264,12 +310,10 @@ class ExchangesIT {
 
     private void assertStatements() {
         List<String> paid = numbers(Exchange::isPaid);
-        List<String> placed =
-                numbers(each -> each.offer().path("state").asText().equals("final"));
+        List<String> placed = numbers(Exchange::isPlaced);
         List<String> returned =
                 placed.stream().filter(each -> !paid.contains(each)).toList();
         System.out.printf("%d placed, %d exchanged, %d returned%n", placed.size(), paid.size(), returned.size());
-        assertThat(returned).as("offers that have lost their race").isNotEmpty();
 
         assertStatement(cafe, "", paid.size() * PRICE, Map.of("price", paid));
         assertStatement(hotel, "", Amount.MON_PER_COIN - paid.size() * PRICE, Map.of("price", paid));
