@@ -5,11 +5,11 @@ import dev.rensa.protocol.genesis.GenesisDocument;
 import dev.rensa.protocol.receipt.InvalidReceiptException;
 import dev.rensa.protocol.receipt.Receipt;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import java.nio.charset.StandardCharsets;
 
-/** The frozen receipts of joint accounts. The README of the vectors describes them. */
+/** The frozen receipts of joint accounts. The README of the vectors describes them. The node's mutants read them too. */
 public final class JointVectors {
 
     public static final Genesis GENESIS = GenesisDocument.parse(text("genesis"));
@@ -17,8 +17,8 @@ public final class JointVectors {
     private JointVectors() {}
 
     public static String text(String name) {
-        try {
-            return Files.readString(Path.of("src/test/resources/vectors/joint", name + ".json"));
+        try (InputStream file = JointVectors.class.getResourceAsStream("/vectors/joint/" + name + ".json")) {
+            return new String(file.readAllBytes(), StandardCharsets.UTF_8);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -38,9 +38,11 @@ class ConsensusMutantsTest {
             "quorum.Validator | isHalted = true; | isHalted |= true;",
             "protocol.execution.HoldRules | this.sender = sender; | this.sender = (sender);");
 
-    /** It must catch the mutants of the protocol. It is random, so it plays more ledgers than usual. */
-    private static final String MODEL = "dev.rensa.protocol.execution.AssetModelTest";
+    /** They must catch the mutants of the protocol. */
+    private static final List<String> PROTOCOL_TESTS =
+            List.of("dev.rensa.protocol.joint.JointTransactionTest", "dev.rensa.protocol.execution.AssetModelTest");
 
+    /** The model is random, so it plays more ledgers than usual. */
     private static final int MODEL_LEDGERS = 150;
 
     /** Each mutant of the node has a test here that is not random, so it is caught in every run or in none. */
@@ -101,7 +103,7 @@ class ConsensusMutantsTest {
                     Path mutated = Files.createTempDirectory(directory, "mutant");
                     Mutant mutant = Mutant.of(line);
                     mutant.compile(mutated);
-                    assertThat(mutant.isOfProtocol() ? failsTheModel(mutated) : failsTheNode(mutant, mutated))
+                    assertThat(mutant.isOfProtocol() ? failsTheProtocol(mutated) : failsTheNode(mutant, mutated))
                             .as("a test notices %s", line)
                             .isEqualTo(!HARMLESS.contains(line));
                 }));
@@ -114,12 +116,12 @@ class ConsensusMutantsTest {
                 : failsASeed(loader, mutant.message());
     }
 
-    private static boolean failsTheModel(Path mutated) throws IOException, ClassNotFoundException {
+    private static boolean failsTheProtocol(Path mutated) throws IOException, ClassNotFoundException {
         URL[] tests = {Path.of("../libs/protocol/target/test-classes").toUri().toURL()};
         System.setProperty("ledgers", Integer.toString(MODEL_LEDGERS));
         try (URLClassLoader all = new URLClassLoader(tests, Mutant.class.getClassLoader())) {
             return failsWith(
-                    new MutantLoader(mutated, name -> name.startsWith("dev.rensa.protocol."), all), List.of(MODEL));
+                    new MutantLoader(mutated, name -> name.startsWith("dev.rensa.protocol."), all), PROTOCOL_TESTS);
         } finally {
             System.clearProperty("ledgers");
         }

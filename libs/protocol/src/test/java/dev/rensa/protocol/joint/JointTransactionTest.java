@@ -9,6 +9,7 @@ import dev.rensa.protocol.codec.MalformedException;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PrivateKey;
 import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.protocol.crypto.Signature;
 import dev.rensa.protocol.crypto.SignatureVerifier;
 import dev.rensa.protocol.execution.BlockContext;
 import dev.rensa.protocol.execution.ExecutionResult;
@@ -55,7 +56,7 @@ class JointTransactionTest {
     }
 
     @ParameterizedTest
-    @CsvFileSource(files = "src/test/resources/vectors/joint/verdicts.csv", numLinesToSkip = 1)
+    @CsvFileSource(resources = "/vectors/joint/verdicts.csv", numLinesToSkip = 1)
     void shouldRefuseEachInvalidVectorForItsReason(String name, boolean valid, String refusal) {
         assertThat(refusalOf(JointVectors.text(name))).as(name).isEqualTo(valid ? "" : refusal);
     }
@@ -120,6 +121,27 @@ class JointTransactionTest {
             assertThat(refusalOf(Arrays.copyOf(bytes, bytes.length + 1 + random.nextInt(64))))
                     .isEqualTo("trailing-bytes");
         }
+    }
+
+    /** libsecp256k1 refuses a high s too, so the vectors cannot show the protocol's own check. */
+    @Test
+    void shouldRefuseAHighSWhateverTheVerifierSays() throws InvalidReceiptException {
+        SignatureVerifier lenient = new SignatureVerifier() {
+            @Override
+            public boolean verify(PublicKey key, byte[] message32, Signature signature) {
+                return true;
+            }
+
+            @Override
+            public boolean verifyEcdsa(byte[] key33, byte[] digest32, Signature signature) {
+                return true;
+            }
+        };
+        Transaction low = JointVectors.receipt("payment").transaction();
+        Transaction high = JointVectors.receipt("high-s").transaction();
+
+        assertThat(low.isSignedFor(NETWORK, lenient)).isTrue();
+        assertThat(high.isSignedFor(NETWORK, lenient)).isFalse();
     }
 
     /** The cache has one slot for all these keys. About half of them are not on the curve. */

@@ -19,7 +19,8 @@ class ReleaseChecksTest {
         RensaScript.Outcome outcome = release("");
 
         assertThat(outcome.output().lines().filter(line -> line.startsWith("ran ")))
-                .hasSize(12)
+                .hasSize(13)
+                .contains("ran ./rensa test ConsensusMutantsTest -Dmutants=all --strict")
                 .doesNotHaveDuplicates();
         assertThat(outcome.output()).containsPattern("cluster +FAILED").containsPattern("rehearsal +passed");
         assertThat(outcome.exitCode()).isEqualTo(1);
