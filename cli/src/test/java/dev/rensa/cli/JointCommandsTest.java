@@ -25,6 +25,7 @@ class JointCommandsTest {
     Path folder;
 
     private ScriptedWallet node;
+    private String status;
     private String said = "";
     private String propose = "";
 
@@ -39,10 +40,9 @@ class JointCommandsTest {
         }
         run(create.toString(), "");
         JsonObject account = JsonObject.parse(said);
-        node.on(
-                        "GET /status",
-                        "{'nodeKey':'00','role':'validator','ledger':{'rules':4},'networkHash':'"
-                                + account.text("networkHash") + "'}")
+        status = "{'nodeKey':'00','ready':true,'role':'validator','ledger':{'rules':4},'networkHash':'"
+                + account.text("networkHash") + "'}";
+        node.on("GET /status", status)
                 .on(
                         "GET /accounts/" + account.text("address"),
                         "{'balance':900000000,'nextNonce':0,'pendingNextNonce':0}");
@@ -98,7 +98,13 @@ class JointCommandsTest {
         assertThat(unpaid.status()).isOne();
         assertThat(unpaid.err()).contains("refuses", "The signatures stay valid");
 
-        node.on("GET /status", "{'nodeKey':'00','role':'validator','ledger':{'rules':4},'networkHash':'other'}");
+        node.on("GET /status", status.replace("'ready':true", "'ready':false"));
+        assertThat(run("submit ~/pay" + ACCOUNT, "").status()).isEqualTo(4);
+        node.on("GET /status", status.replace("'role':'validator',", ""));
+        assertThat(run("submit ~/pay" + ACCOUNT, "").status()).isEqualTo(4);
+        node.on(
+                "GET /status",
+                "{'nodeKey':'00','ready':true,'role':'validator','ledger':{'rules':4},'networkHash':'other'}");
         assertThat(run("submit ~/pay" + ACCOUNT, "").status()).isEqualTo(4);
     }
 

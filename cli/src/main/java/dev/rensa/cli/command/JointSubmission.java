@@ -57,13 +57,24 @@ record JointSubmission(Proposal proposal, List<String> restores, NodeSession ses
 
     private Submission submit(Duration patience) {
         ReceiptVerifier verifier = verifier();
-        NodeSession.Reached node = session.reach().getFirst();
+        NodeSession.Reached node = reach();
         try (var _ = session.terminal().progress("Waiting for the proposal")) {
             return node.withJointLedger(ledger -> deliver(node, ledger, patience, verifier));
         } catch (IllegalArgumentException unreadable) {
             throw unanswered(node);
         } catch (CommandFailure failure) {
             throw failure.status() == ExitStatus.UNAVAILABLE ? unanswered(node) : failure;
+        }
+    }
+
+    /** A network that mines is not the account's network, so its node cannot know whether the proposal was paid. */
+    private NodeSession.Reached reach() {
+        try {
+            return session.reach().getFirst();
+        } catch (CommandFailure failure) {
+            throw failure.status() == ExitStatus.REFUSED
+                    ? open("wrong-network", "The node is in another network than the account." + REPEAT)
+                    : failure;
         }
     }
 
@@ -74,24 +85,29 @@ record JointSubmission(Proposal proposal, List<String> restores, NodeSession ses
         } catch (RefusalException refusal) {
             throw refused(node, refusal);
         } catch (JointException e) {
-            // A node of another network cannot know whether the proposal was paid.
-            throw e.code().equals("wrong-network") ? open(e.code(), e.getMessage() + REPEAT) : e;
+            // A node of another network, or one that is behind, cannot know whether the proposal was paid.
+            throw e.code().equals("wrong-network") || !isCaughtUp(node) ? open(e.code(), e.getMessage() + REPEAT) : e;
         }
     }
 
     /**
-     * A node judges a transaction by the ledger's rules only while its nonce is unused, so that refusal proves that the
-     * proposal is unpaid. After any other refusal, such as a proxy's, an earlier submission may have been carried out.
+     * A node judges a transaction by the ledger's rules only while its nonce is unused. That refusal therefore shows that
+     * the proposal is unpaid, if the node has caught up. After any other refusal, such as a proxy's, an earlier
+     * submission may have been carried out.
      */
     private static CommandFailure refused(NodeSession.Reached node, RefusalException refusal) {
         if (refusal.code().isEmpty() || refusal.status() >= 500) {
             return unanswered(node);
         }
         String reason = node.name() + " refuses: " + refusal.detail() + ".";
-        return refusal.status() == BREAKS_A_RULE
+        return refusal.status() == BREAKS_A_RULE && isCaughtUp(node)
                 ? CommandFailure.refused(
                         refusal.code(), reason + " The signatures stay valid: submit the proposal later, or cancel it.")
                 : open(refusal.code(), reason + " This does not show that the proposal is unpaid." + REPEAT);
+    }
+
+    private static boolean isCaughtUp(NodeSession.Reached node) {
+        return node.status().flag("ready");
     }
 
     private static CommandFailure unanswered(NodeSession.Reached node) {
