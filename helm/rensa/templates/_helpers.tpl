@@ -135,6 +135,8 @@ Takes (dict "root" $ "component" "node" "set" (dict …)).
 {{- /* Not by merge, which takes false, 0 and "" for missing values. */}}
 {{- $all := deepCopy .set }}
 {{- range $key, $value := $more }}{{ if not (kindIs "invalid" $value) }}{{ $_ := set $all $key $value }}{{ end }}{{ end }}
+{{- /* A file that a variable names would otherwise win over the environment, whose ordinal is 300. */}}
+config_ordinal=290
 {{- range $key := keys $all | sortAlpha }}
 {{- $value := include "rensa.settingText" (get $all $key) }}
 {{- /* Texts that YAML writes with > or | end with a line feed. */}}

@@ -12,6 +12,7 @@ metadata:
     app.kubernetes.io/managed-by: kustomize
 data:
   application.properties: |
+    config_ordinal=290
     quarkus.http.host=0.0.0.0
     quarkus.http.port=8070
     quarkus.management.host=0.0.0.0

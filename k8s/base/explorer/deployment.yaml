@@ -32,7 +32,7 @@ spec:
         app.kubernetes.io/part-of: rensa
         app.kubernetes.io/version: 0.9.0-SNAPSHOT
       annotations:
-        checksum/config: 21468e4d0d9b4f638b42e156f62f97d0b01381a489fa668843c6010348b360a1
+        checksum/config: 23fb9a4f3ca67b50586bdcdc595d26b15c13e0261b2b287eb258d2d3bd03815b
     spec:
       serviceAccountName: rensa
       automountServiceAccountToken: false

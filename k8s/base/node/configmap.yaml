@@ -12,6 +12,7 @@ metadata:
     app.kubernetes.io/managed-by: kustomize
 data:
   application.properties: |
+    config_ordinal=290
     chart.dns-names.rensa-node-0=_peer._tcp.rensa-peers
     quarkus.http.host=0.0.0.0
     quarkus.http.port=8080

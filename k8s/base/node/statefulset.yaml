@@ -34,7 +34,7 @@ spec:
         app.kubernetes.io/part-of: rensa
         app.kubernetes.io/version: 0.9.0-SNAPSHOT
       annotations:
-        checksum/config: c907128239cfc90ff73babc9113fa66bf03f98d60f7753365863a55a7192abf4
+        checksum/config: e645d966e9fc107ccf00355cd08e37b14b4b281b346e56254ff4832eb8e94942
         checksum/genesis: e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855
     spec:
       serviceAccountName: rensa

@@ -15,6 +15,7 @@ metadata:
     rensa/payments: compact
 data:
   application.properties: |
+    config_ordinal=290
     quarkus.http.host=0.0.0.0
     quarkus.http.port=8090
     quarkus.management.host=0.0.0.0

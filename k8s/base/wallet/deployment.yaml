@@ -32,7 +32,7 @@ spec:
         app.kubernetes.io/part-of: rensa
         app.kubernetes.io/version: 0.9.0-SNAPSHOT
       annotations:
-        checksum/config: 790799e62efbefdd4015e82911f8dbbf5d13328d97802023a98d638bb73b73cb
+        checksum/config: 2055b87eee401b7f5f6a6b79a6b7162b5f7c2db6a6735ddaa20b8effdf8f0269
     spec:
       serviceAccountName: rensa
       automountServiceAccountToken: false

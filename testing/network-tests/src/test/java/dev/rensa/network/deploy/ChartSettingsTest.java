@@ -38,6 +38,17 @@ class ChartSettingsTest {
         }
     }
 
+    /** The environment has the ordinal 300, and a file without an ordinal of its own would win over it. */
+    @ParameterizedTest
+    @MethodSource("dev.rensa.network.deploy.Scenario#all")
+    void shouldLetVariablesOverrideTheFileOfSettings(Scenario scenario) {
+        assertThat(scenario.objects())
+                .map(object -> object.at("/data/application.properties").asText())
+                .filteredOn(file -> !file.isEmpty())
+                .isNotEmpty()
+                .allSatisfy(file -> assertThat(file.lines()).contains("config_ordinal=290"));
+    }
+
     @ParameterizedTest
     @MethodSource("dev.rensa.network.deploy.Scenario#all")
     void shouldSetVariablesThatTheServicesKnow(Scenario scenario) {

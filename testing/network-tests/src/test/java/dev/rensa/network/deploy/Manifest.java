@@ -85,6 +85,8 @@ record Manifest(JsonNode tree) {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+        // This line describes the file, and is no setting.
+        properties.remove("config_ordinal");
         Map<String, String> settings = new LinkedHashMap<>();
         properties.stringPropertyNames().forEach(name -> settings.put(name, properties.getProperty(name)));
         return settings;
