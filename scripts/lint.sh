@@ -40,8 +40,9 @@ lint_files() (
         case $file in
             *.sh | *.bash) echo "shell $file" ;;
             *.py) echo "python $file" ;;
-            *.min.js) ;;
-            *.js | *.mjs | *.cjs | *.ts) echo "javascript $file" ;;
+            # Bundles of other projects' libraries.
+            */assets/libraries/*.min.js) ;;
+            *.js | *.mjs | *.cjs | *.jsx | *.ts | *.mts | *.cts | *.tsx) echo "javascript $file" ;;
             *)
                 LC_ALL=C read -r -n 100 first <"$file" || true
                 if [[ $first =~ $shell ]]; then

@@ -20,7 +20,8 @@ class LintScriptsTest {
     @Test
     void shouldFindScriptsByEndingOrFirstLine() throws IOException {
         Outcome outcome = run("""
-                touch 'a new.sh' new.py new.js library.min.js target/built.sh
+                mkdir -p page/assets/libraries
+                touch 'a new.sh' new.py new.js new.mts own.min.js page/assets/libraries/qr.min.js target/built.sh
                 printf '#!/bin/sh' >run
                 echo '#!/usr/bin/env bash' >start
                 echo '#!/usr/bin/env python3' >tool
@@ -35,7 +36,9 @@ class LintScriptsTest {
                         "shell start",
                         "python new.py",
                         "python tool",
-                        "javascript new.js");
+                        "javascript new.js",
+                        "javascript new.mts",
+                        "javascript own.min.js");
     }
 
     @Test
