@@ -1,4 +1,4 @@
-# Prometheus for a Rensa network without the chart. docs/operate/alerts.md has the steps.
+# Prometheus for a Rensa network without the chart. docs/operate/monitoring.md#without-the-chart has the steps.
 global:
   # Some alerts compare the samples of one minute.
   scrape_interval: 15s

@@ -25,7 +25,7 @@ class MemberCommandsTest {
     private final ScriptedWallet node = new ScriptedWallet()
             .on("GET /status", "{'name':'bank','nodeKey':'" + BANK + "','role':'validator'}")
             .on("GET /validators", """
-                {'quorum':2,'finalHeight':5,
+                {'quorum':2,'finalHeight':5,'rules':{'current':4,'known':4},
                  'validators':[{'nodeKey':'%s','claimedName':'cafe','proposed':0,'missed':0}]}
                 """.formatted(SHOP))
             .on("DELETE /validators/" + SHOP, "{}");

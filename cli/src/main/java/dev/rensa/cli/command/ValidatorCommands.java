@@ -94,11 +94,7 @@ public final class ValidatorCommands {
         List<NodeSession.Reached> validators = NodeSession.validators(nodes);
         NodeSession.Reached witness = validators.getFirst();
         JsonObject view = witness.ask(VALIDATORS);
-        JsonObject rules = view.findObject("rules")
-                .orElseThrow(() -> new CommandFailure(
-                        ExitStatus.REFUSED,
-                        "too-old",
-                        witness.name() + " knows only rules 1. Upgrade the program of every node first."));
+        JsonObject rules = view.object("rules");
         long next = rules.number("current") + 1;
         if (next <= rules.number("known")) {
             session.terminal()
@@ -231,7 +227,7 @@ public final class ValidatorCommands {
     }
 
     private static void show(JsonObject view, List<NodeSession.Reached> nodes, Terminal terminal) {
-        JsonObject rules = view.findObject("rules").orElse(JsonObject.EMPTY);
+        JsonObject rules = view.object("rules");
         KnownMembers members = members(nodes.getFirst());
         UnaryOperator<String> named =
                 key -> key + members.nameOf(key).map(name -> " (" + name + ")").orElse("");
@@ -257,13 +253,13 @@ public final class ValidatorCommands {
                     .orElse("");
             table.row(name, key, validator.number("proposed"), validator.number("missed"), String.join(", ", notes));
         }
-        long current = rules.findNumber("current").orElse(1);
+        long current = rules.number("current");
         terminal.result(view);
         terminal.say(Display.count(keys(view).size(), "validator") + "; a block needs " + view.number("quorum")
                 + ". Block " + view.number("finalHeight") + " is final.");
         terminal.say(table);
         terminal.say("The network has rules " + current
-                + (rules.findNumber("known").orElse(1) > current
+                + (rules.number("known") > current
                         ? ". " + terminal.command("validators arm") + " upgrades them."
                         : ", the newest that this node knows."));
         rules.findText("waiting").map(Display::sentence).ifPresent(terminal::say);

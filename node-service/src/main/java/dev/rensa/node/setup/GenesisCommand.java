@@ -150,7 +150,7 @@ final class GenesisCommand implements Callable<Integer> {
             names = "--rules",
             paramLabel = "N",
             description =
-                    "version of the rules: 4 has joint accounts and holds, 3 refunds, 2 assets; lower ones let older releases join (default: ${DEFAULT-VALUE})")
+                    "version of the rules: 4 has joint accounts and holds, 3 refunds, 2 assets (default: ${DEFAULT-VALUE})")
     private int rules = RulesVersion.NEWEST;
 
     @Option(

@@ -38,8 +38,7 @@ public final class UpOptions {
     @Option(
             names = "--rules",
             paramLabel = "N",
-            description =
-                    "with --quorum: 4 has joint accounts and holds (default), 3 refunds, 2 assets; lower ones let older releases join")
+            description = "with --quorum: 4 has joint accounts and holds (default), 3 refunds, 2 assets")
     @Nullable
     Integer rules;
 

@@ -26,9 +26,12 @@ final class SettingNames {
     /** The settings that 0.9 has removed, each with its upgrade step. */
     private static final Map<String, String> REMOVED = Map.of(
             "rensa.peer.tls.required", "Delete it, because every link uses TLS.",
-            "rensa.discovery.static-enabled", "Delete it. If it was false, leave rensa.discovery.static empty.",
-            "rensa.discovery.dns.enabled", "Delete it. If it was false, leave rensa.discovery.dns.names empty.",
-            "rensa.discovery.probe.enabled", "Delete it. If it was false, leave rensa.discovery.probe.hosts empty.");
+            "rensa.discovery.static-enabled",
+                    "Delete it. If it was false, set rensa.discovery.static to an empty value.",
+            "rensa.discovery.dns.enabled",
+                    "Delete it. If it was false, set rensa.discovery.dns.names to an empty value.",
+            "rensa.discovery.probe.enabled",
+                    "Delete it. If it was false, set rensa.discovery.probe.hosts to an empty value.");
 
     private static final String VARIABLE_PREFIX = "RENSA_";
 

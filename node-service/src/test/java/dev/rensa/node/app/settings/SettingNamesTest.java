@@ -58,9 +58,9 @@ class SettingNamesTest {
     @ParameterizedTest
     @CsvSource({
         "rensa.peer.tls.required, RENSA_PEER_TLS_REQUIRED, every link uses TLS",
-        "rensa.discovery.static-enabled, RENSA_DISCOVERY_STATIC_ENABLED, leave rensa.discovery.static empty",
-        "rensa.discovery.dns.enabled, RENSA_DISCOVERY_DNS_ENABLED, leave rensa.discovery.dns.names empty",
-        "rensa.discovery.probe.enabled, RENSA_DISCOVERY_PROBE_ENABLED, leave rensa.discovery.probe.hosts empty"
+        "rensa.discovery.static-enabled, RENSA_DISCOVERY_STATIC_ENABLED, set rensa.discovery.static to an empty value",
+        "rensa.discovery.dns.enabled, RENSA_DISCOVERY_DNS_ENABLED, set rensa.discovery.dns.names to an empty value",
+        "rensa.discovery.probe.enabled, RENSA_DISCOVERY_PROBE_ENABLED, set rensa.discovery.probe.hosts to an empty value"
     })
     void shouldNameTheUpgradeStepOfARemovedSetting(String property, String variable, String step) {
         String page = "docs/operate/upgrades.md#upgrade-to-09";

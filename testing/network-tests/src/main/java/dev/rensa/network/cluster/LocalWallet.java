@@ -42,16 +42,7 @@ public final class LocalWallet extends LocalService implements AutoCloseable {
 
     /** The same with other options for the JVM. */
     public ServiceProcess command(List<String> jvmOptions, Path output, String... arguments) {
-        return run(Packaging.selected().command("wallet-service", jvmOptions, settings), output, arguments);
-    }
-
-    /** The same with the program of another checkout. */
-    public ServiceProcess commandFrom(Path checkout, Path output, String... arguments) {
-        return run(Packaging.commandIn(checkout, "wallet-service", settings), output, arguments);
-    }
-
-    private ServiceProcess run(List<String> program, Path output, String... arguments) {
-        List<String> command = new ArrayList<>(program);
+        List<String> command = new ArrayList<>(Packaging.selected().command("wallet-service", jvmOptions, settings));
         command.addAll(List.of(arguments));
         return ServiceProcess.start(name() + " " + arguments[0], output, command);
     }

@@ -86,6 +86,7 @@ public class ContactResource {
         return new WalletViews.ContactList(visible.stream().map(this::view).toList());
     }
 
+    // The library of release 0.8 calls the two routes with the name in the path.
     @PUT
     @Path("{name}")
     @Consumes(MediaType.APPLICATION_JSON)
