@@ -202,14 +202,6 @@ groups:
           runbook: docs/operate/alerts.md#rensamempoolfull
   - name: rensa-services
     rules:
-      - alert: RensaSettingMistyped
-        expr: max by (namespace, rensa, pod) (rensa_settings_mistyped) > 0
-        labels:
-          severity: warning
-        annotations:
-          summary: A setting of {{ $labels.pod }} is neither true nor false
-          description: The value counts as false. The first lines of the log name the setting.
-          runbook: docs/operate/alerts.md#rensasettingmistyped
       - alert: RensaCertificateExpiring
         # cert-manager renews when a third of the lifetime is left, which can be less than 14 days.
         expr: >-

@@ -31,15 +31,15 @@ class PaymentTest {
     void shouldPayFromAToBOnEveryNode() {
         wallet().get("/status").then().log().ifError().statusCode(200);
         eventually(() -> wallet().get("/status").then().body("ready", equalTo(true)));
-        JsonPath a = post("/wallets", "{\"label\": \"Example A\"}", 201);
-        JsonPath b = post("/wallets", "{\"label\": \"Example B\"}", 201);
+        JsonPath a = post(wallet(), "/wallets", "{\"label\": \"Example A\"}", 201);
+        JsonPath b = post(wallet(), "/wallets", "{\"label\": \"Example B\"}", 201);
         String funds = """
                 {"address": "%s", "coins": "2"}""".formatted(a.getString("address"));
-        awaitOnEveryNode(post("/faucet", funds, 202));
+        awaitOnEveryNode(pay("/faucet", funds));
 
         String payment = """
                 {"recipient": "%s", "amount": %s}""".formatted(b.getString("address"), ONE_COIN);
-        JsonPath transfer = post("/wallets/" + a.getString("id") + "/transfers", payment, 202);
+        JsonPath transfer = pay("/wallets/" + a.getString("id") + "/transfers", payment);
 
         awaitOnEveryNode(transfer);
         eventually(() ->
@@ -71,9 +71,12 @@ class PaymentTest {
     }
 
     /** A request that is repeated with the same idempotency key pays only once. */
-    private static JsonPath post(String path, String json, int expectedStatus) {
-        return wallet().contentType(ContentType.JSON)
-                .header("Idempotency-Key", UUID.randomUUID().toString())
+    private static JsonPath pay(String path, String json) {
+        return post(wallet().header("Idempotency-Key", UUID.randomUUID().toString()), path, json, 202);
+    }
+
+    private static JsonPath post(RequestSpecification request, String path, String json, int expectedStatus) {
+        return request.contentType(ContentType.JSON)
                 .body(json)
                 .post(path)
                 .then()

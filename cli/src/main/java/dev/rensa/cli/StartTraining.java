@@ -58,7 +58,6 @@ public final class StartTraining {
                 byte[] answer = NODE_ANSWERS
                         .getOrDefault(exchange.getRequestURI().getPath(), ANSWER)
                         .getBytes(StandardCharsets.UTF_8);
-                exchange.getResponseHeaders().add("Preference-Applied", "handling=strict");
                 exchange.sendResponseHeaders(200, answer.length);
                 exchange.getResponseBody().write(answer);
             }

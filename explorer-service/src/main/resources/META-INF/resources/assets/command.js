@@ -1,5 +1,5 @@
 // Administrative calls of the pages.
-import { addressOf, strict } from "./place.js";
+import { addressOf } from "./place.js";
 
 /** Returns the response's JSON, or throws the detail of its problem. */
 export async function command(method, path, body) {
@@ -7,7 +7,7 @@ export async function command(method, path, body) {
   const answer = await fetch(addressOf(`api/${path}`), {
     method,
     cache: "no-store",
-    headers: { ...strict, "Content-Type": "application/json", ...(key && { "X-Rensa-Admin-Key": key }) },
+    headers: { "Content-Type": "application/json", ...(key && { "X-Rensa-Admin-Key": key }) },
     body: body && JSON.stringify(body),
   });
   const said = await answer.json();

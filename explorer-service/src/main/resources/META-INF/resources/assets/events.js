@@ -1,5 +1,5 @@
 // One stream of events a page. It comes back by itself with the id of the last event; where it is lost, the page says so.
-import { addressOf, strict } from "./place.js";
+import { addressOf } from "./place.js";
 import { signInAgain } from "./session.js";
 import { timeoutSignal } from "./timeout.js";
 
@@ -59,7 +59,7 @@ async function doubt() {
     return;
   }
   try {
-    const answer = await fetch(addressOf("api/index"), { headers: strict, cache: "no-store", signal: timeoutSignal(retryMillis) });
+    const answer = await fetch(addressOf("api/index"), { cache: "no-store", signal: timeoutSignal(retryMillis) });
     if (answer.status === 401) {
       signInAgain();
     }

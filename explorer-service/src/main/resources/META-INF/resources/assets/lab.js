@@ -3,7 +3,7 @@ import { command } from "./command.js";
 import * as doubleSpend from "./double-spend.js";
 import { refreshSoon } from "./fresh.js";
 import { NodeMap } from "./map.js";
-import { addressOf, strict } from "./place.js";
+import { addressOf } from "./place.js";
 
 const report = document.getElementById("report");
 
@@ -159,7 +159,7 @@ function row({ confirmations, nakamoto, rosenfeld }) {
 }
 
 async function odds(query) {
-  const answer = await fetch(addressOf(`api/lab/odds?${query}`), { headers: strict });
+  const answer = await fetch(addressOf(`api/lab/odds?${query}`));
   const said = await answer.json();
   if (!answer.ok) {
     tell(said.detail, true);

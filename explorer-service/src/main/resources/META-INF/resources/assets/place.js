@@ -4,6 +4,3 @@ const home = new URL("..", import.meta.url);
 export function addressOf(path) {
   return new URL(path, home).href;
 }
-
-/** Headers that make the explorer refuse a parameter that it would ignore. */
-export const strict = { Prefer: "handling=strict" };

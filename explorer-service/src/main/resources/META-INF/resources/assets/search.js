@@ -1,6 +1,6 @@
 // Suggests matches while the reader types. The arrow keys move between the field and the suggestions.
 import { ownNames } from "./names.js";
-import { addressOf, strict } from "./place.js";
+import { addressOf } from "./place.js";
 
 const pauseMillis = 200;
 const mostSuggestions = 8;
@@ -32,7 +32,7 @@ async function find(query) {
   if (!query || own.results.length > 0) {
     return own;
   }
-  const answer = await fetch(addressOf(`api/search?q=${encodeURIComponent(query)}`), { headers: strict }).catch(() => undefined);
+  const answer = await fetch(addressOf(`api/search?q=${encodeURIComponent(query)}`)).catch(() => undefined);
   return answer?.ok ? answer.json() : own;
 }
 

@@ -1,7 +1,7 @@
 // The tree, live or played back. A moment that is looked at stands in the address, so that it can be shared.
 import { on } from "./events.js";
 import { Forest } from "./forest.js";
-import { addressOf, strict } from "./place.js";
+import { addressOf } from "./place.js";
 import { momentNow, momentOf, sorted, storyOf, storyOfReplay } from "./story.js";
 
 /** Heights that are read again while the chain only grows. */
@@ -37,7 +37,7 @@ let drawn;
 let looking = Promise.resolve();
 
 async function read(path) {
-  const answer = await fetch(addressOf(path), { headers: strict, cache: "no-store" });
+  const answer = await fetch(addressOf(path), { cache: "no-store" });
   if (!answer.ok) {
     throw new Error(`${path}: ${answer.status}`);
   }

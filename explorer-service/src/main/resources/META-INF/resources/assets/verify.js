@@ -1,7 +1,7 @@
 // The page that verifies receipts. Files stay in the browser; only the network's own genesis is loaded, if no other was chosen.
 import { toAddress } from "./address.js";
 import { readGenesis } from "./genesis.js";
-import { addressOf, strict } from "./place.js";
+import { addressOf } from "./place.js";
 import { InvalidReceipt, readRestore, verifyReceipt } from "./receipt.js";
 
 const mostBytes = 16 * 2 ** 20;
@@ -26,7 +26,7 @@ async function bytesOf(file) {
 
 async function ownGenesis() {
   try {
-    const answer = await fetch(addressOf("api/genesis"), { headers: strict });
+    const answer = await fetch(addressOf("api/genesis"));
     if (answer.ok) {
       return await answer.text();
     }

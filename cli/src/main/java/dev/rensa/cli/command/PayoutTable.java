@@ -115,7 +115,7 @@ record PayoutTable(Path file, List<Line> lines, JsonObject answer) {
         return HttpCall.of("POST", "wallets", payer.id(), "previews", "payouts")
                 .query("asset", asset == null ? null : asset.symbol())
                 .query("charset", charset)
-                .header("Prefer", "handling=strict, preview=" + kind)
+                .header("Prefer", "preview=" + kind)
                 .repeatable();
     }
 

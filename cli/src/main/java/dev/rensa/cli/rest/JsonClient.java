@@ -33,7 +33,7 @@ public final class JsonClient {
     }
 
     private static final Map<String, String> HEADERS =
-            Map.of("Prefer", "handling=strict", "Accept", "application/json, " + Problem.MEDIA_TYPE);
+            Map.of("Accept", "application/json, " + Problem.MEDIA_TYPE);
 
     private final NodeConnection connection;
 

@@ -127,13 +127,7 @@ public class ChainResource {
     @Path("address/{address}")
     @Operation(summary = "Balance and totals of an account")
     public AccountInfo getAccount(
-            @PathParam("address") @Schema(pattern = TextFormats.ADDRESS) String address, @Context UriInfo uri) {
-        // Today's balance would look like an answer to these parameters.
-        if (uri.getQueryParameters().containsKey("at")
-                || uri.getQueryParameters().containsKey("height")) {
-            throw ProblemException.malformed(
-                    "this call shows an account now; /api/address/{address}/balance takes `at` and `height`");
-        }
+            @PathParam("address") @Schema(pattern = TextFormats.ADDRESS) String address) {
         return chain.account(address);
     }
 

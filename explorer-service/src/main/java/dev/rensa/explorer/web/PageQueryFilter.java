@@ -58,7 +58,14 @@ public final class PageQueryFilter {
             names.removeIf(
                     name -> FORM_FIELDS.contains(name) && query.getAll(name).equals(List.of("")));
         }
-        rules.queries().check(names, query, QueryRules.Call.PAGE);
+        // Links to a page collect all kinds of parameters, so only those of the page are checked.
+        MultiMap own = MultiMap.caseInsensitiveMultiMap();
+        query.forEach((name, value) -> {
+            if (names.stream().anyMatch(name::equalsIgnoreCase)) {
+                own.add(name, value);
+            }
+        });
+        rules.queries().check(names, own);
         if (query.names().stream().anyMatch("lang"::equals) && !PagePreferences.isLanguage(query.get("lang"))) {
             throw new ProblemException(ExplorerProblem.INVALID_LANG, "lang must be `en` or `ja`.");
         }

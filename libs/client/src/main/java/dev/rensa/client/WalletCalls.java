@@ -74,7 +74,7 @@ final class WalletCalls {
 
     /** Asks the wallet to refuse a new name that looks like an existing one. */
     static HttpCall withDistinctName(HttpCall call) {
-        return call.header("Prefer", "handling=strict, names=distinct");
+        return call.header("Prefer", "names=distinct");
     }
 
     Payment awaitFinal(Payment accepted, RetryPauses time) {

@@ -65,7 +65,7 @@ class SendingTest {
         assertThat(wallet.requests)
                 .extracting(ScriptedWallet.Request::body)
                 .containsOnly("{\"address\":\"a\",\"amount\":100000000}");
-        assertThat(wallet.header("Prefer")).containsOnly("handling=strict");
+        assertThat(wallet.header("Prefer")).noneMatch(value -> value != null && value.contains("wait"));
         assertThat(wallet.header("X-Rensa-Api-Key")).containsOnly(ScriptedWallet.KEY);
         assertThat(order(rensa).idempotencyKey()).isNotEqualTo(order.idempotencyKey());
     }
@@ -110,7 +110,7 @@ class SendingTest {
                 .containsExactly(
                         "PUT /contacts?name=Mori%3BOsaka",
                         "DELETE /contacts?name=A%2FB", "PUT /contacts?name=Mori%20Inc.");
-        assertThat(wallet.header("Prefer")).startsWith("handling=strict, names=distinct", "handling=strict");
+        assertThat(wallet.header("Prefer")).startsWith("names=distinct").containsOnlyOnce("names=distinct");
     }
 
     @Test
@@ -303,7 +303,7 @@ class SendingTest {
 
         assertThat(order(impatient).sendAndWait().isFinal()).isTrue();
 
-        assertThat(wallet.header("Prefer")).containsOnly("handling=strict, wait=10");
+        assertThat(wallet.header("Prefer")).containsOnly("wait=10");
         assertThat(wallet.requests.get(3).line()).isEqualTo("GET /transfers/p1");
     }
 

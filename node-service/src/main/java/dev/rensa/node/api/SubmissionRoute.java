@@ -87,6 +87,7 @@ class SubmissionRoute {
                 && !request.headers().contains(HttpHeaders.TRANSFER_ENCODING)
                 && !request.headers().contains(HttpHeaders.CONTENT_ENCODING)
                 && !request.headers().contains(HttpHeaders.EXPECT)
+                && !request.headers().contains("Idempotency-Key")
                 && type != null
                 && types.contains(type.toLowerCase(Locale.ROOT))
                 && (accept == null || ACCEPTS.contains(accept));

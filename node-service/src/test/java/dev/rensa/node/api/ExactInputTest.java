@@ -121,10 +121,9 @@ class ExactInputTest {
                 .body("detail", containsString("`forSeconds`"));
     }
 
-    /** Caches and proxies add parameters of their own. */
     @Test
-    void shouldIgnoreUnknownParametersOfReadOnlyCalls() {
-        get("/chain?limit=1&_=1767225600000").statusCode(200).body("chain.size()", is(1));
+    void shouldRefuseUnknownParametersOfReadOnlyCalls() {
+        expectProblem(get("/chain?limit=1&_=1767225600000"), 400, "malformed-request").body("detail", containsString("`limit`"));
     }
 
     @ParameterizedTest

@@ -1,5 +1,8 @@
 package dev.rensa.wallet.api;
 
+import com.fasterxml.jackson.databind.cfg.CoercionAction;
+import com.fasterxml.jackson.databind.cfg.CoercionInputShape;
+import com.fasterxml.jackson.databind.type.LogicalType;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.module.SimpleModule;
@@ -69,6 +72,9 @@ class WalletHttp implements HttpRules {
     @Override
     public void customize(ObjectMapper json) {
         StrictJson.configure(json, Set.of(StrictJson.Tolerance.CONVERTIBLE_SCALARS));
+        json.coercionConfigFor(LogicalType.Boolean)
+                .setCoercion(CoercionInputShape.Integer, CoercionAction.Fail)
+                .setCoercion(CoercionInputShape.String, CoercionAction.Fail);
         json.enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
                 .registerModule(new SimpleModule("plain text").addDeserializer(String.class, new PlainText.Reader()));
     }

@@ -6,7 +6,7 @@ import { call, freshName, post } from "../wallet/api.js";
 import { endsRequest, refusesContent } from "../wallet/certainty.js";
 import { keep, kept } from "./storage.js";
 
-const WAIT = { Prefer: "handling=strict, wait=10" };
+const WAIT = { Prefer: "wait=10" };
 const PAUSE_MILLIS = 1000;
 
 /** Later the customer may have paid in cash and left, so only the cashier may send the request again. */

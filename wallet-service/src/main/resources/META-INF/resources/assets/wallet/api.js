@@ -25,7 +25,7 @@ const TOKENS = /"(?:[^"\\]|\\.)*"|-?\d+(?:\.\d+)?(?:[eE][+-]?\d+)?/g;
 const EXACT_DIGITS = 15;
 
 /** The headers of a call with a name that a person has typed. The wallet then refuses one that looks like another. */
-export const DISTINCT_NAME = { Prefer: "handling=strict, names=distinct" };
+export const DISTINCT_NAME = { Prefer: "names=distinct" };
 
 /** An answer that says no, as RFC 9457 writes it. */
 export class Problem extends Error {
@@ -69,9 +69,9 @@ export function keepKey(key) {
   }
 }
 
-/** The headers of every call. They say who asks, and that an unknown parameter is an error. */
+/** The headers of every call. They say who asks. */
 export function commonHeaders() {
-  return { Prefer: "handling=strict", ...(apiKey() ? { [header]: apiKey() } : {}) };
+  return apiKey() ? { [header]: apiKey() } : {};
 }
 
 /** The query of a URL with the parameters that have a value. */

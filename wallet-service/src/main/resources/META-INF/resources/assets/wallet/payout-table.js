@@ -41,7 +41,7 @@ const ASSET_WORDS = {
  * @param kind `issue` or `transfer` for an asset
  */
 export async function readTable(path, text, { kind, symbol }) {
-  const headers = { "Content-Type": "application/octet-stream", Prefer: "handling=strict, preview=page" };
+  const headers = { "Content-Type": "application/octet-stream", Prefer: "preview=page" };
   const table = await call("POST", `${path}/previews/payouts${query({ asset: kind && symbol })}`, text, headers);
   const words = kind ? ASSET_WORDS : WORDS;
   const tell = (fault, ...line) => (words[fault.kind] ? say(words[fault.kind], ...line, ...fault.values) : fault.message);

@@ -34,7 +34,7 @@ class ExactRequestsApiTest {
         String id = wallet();
         put("/wallets/" + id + "/policy", "{\"" + limit + "\":7}").statusCode(200);
 
-        for (String empty : new String[] {"\"\"", "\" \"", "true", "7.5", "[]", "\"7,5\""}) {
+        for (String empty : new String[] {"\"\"", "\" \"", "null", "true", "7.5", "[]", "\"7,5\""}) {
             put("/wallets/" + id + "/policy", "{\"" + limit + "\":" + empty + "}")
                     .statusCode(400)
                     .body("detail", containsString("`" + limit + "`"));
@@ -88,6 +88,24 @@ class ExactRequestsApiTest {
                 .statusCode(400)
                 .body("detail", containsString("`unpaid`"));
         given().post("/approvals/none/approve?unpaid=true").then().statusCode(404);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '~', textBlock = """
+            POST | /keys                  | {'name':'a','role':'spender','wallets':null}           | `wallets` is null
+            POST | /webhooks              | {'label':'a','url':'http://127.0.0.1','walletId':null} | `walletId` is null
+            POST | /webhooks              | {'label':'a','url':'http://127.0.0.1','types':null}    | `types` is null
+            PUT  | /wallets/faucet/policy | {'recipients':null}                                    | `recipients` is null
+            PUT  | /wallets/faucet/policy | {'assets':[{'asset':'A','maxDay':null}]}               | `maxDay` is null
+            POST | /ledger/adopt          | {'payAgain':1}                                         | `true` or `false`
+            POST | /ledger/adopt          | {'payAgain':'true'}                                    | `true` or `false`
+            """)
+    void shouldNotGuessWhatAFieldMeans(String method, String path, String body, String problem) {
+        json().body(body.replace('\'', '"'))
+                .request(method, path)
+                .then()
+                .statusCode(400)
+                .body("detail", containsString(problem));
     }
 
     @Test

@@ -318,6 +318,8 @@ final class GoodRequests {
         Map<String, String> headers = new HashMap<>();
         if (body != null) {
             headers.put("Content-Type", "application/json");
+        }
+        if (body != null && filled.matches(".*/(transfers|operations|payouts|refunds|faucet|holds|holds/.*)(\\?.*)?")) {
             headers.put("Idempotency-Key", UUID.randomUUID().toString());
         }
         return new Request(operation.replaceFirst("\\?.*", ""), parts[0], filled, headers, body);

@@ -1,5 +1,6 @@
 package dev.rensa.wallet.api;
 
+import java.util.List;
 import static io.restassured.RestAssured.given;
 import static io.restassured.RestAssured.when;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -21,7 +22,7 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** The header {@code Prefer}: waiting for the end of a payment, and strict handling of parameters. */
+/** The header {@code Prefer}: waiting for the end of a payment. Input that would have no effect is refused. */
 @QuarkusTest
 @QuarkusTestResource(FakeNetwork.class)
 class PreferencesApiTest {
@@ -73,36 +74,27 @@ class PreferencesApiTest {
     }
 
     @Test
-    void shouldNameIgnoredParametersAndRefuseThemOnRequest() {
-        when().get("/wallets?limit=1&colour=red&色=赤")
-                .then()
-                .statusCode(200)
-                .header("Rensa-Ignored-Parameters", "colour, %E8%89%B2");
-        when().get("/wallets?limit=1").then().header("Rensa-Ignored-Parameters", nullValue());
-        given().header("Prefer", "handling=strict")
-                .get("/wallets?limit=1")
-                .then()
-                .header("Preference-Applied", "handling=strict");
-        when().get("/wallets/faucet?at=2026-01-01").then().statusCode(400).body("detail", containsString("/balance"));
-        given().header("Prefer", "Handling=\"Strict\"; x")
-                .get("/wallets?limit=1&colour=red")
-                .then()
-                .statusCode(400)
-                .body("detail", containsString("`colour`"));
+    void shouldRefuseAnUnknownParameterWithTheValidNames() {
+        for (String query : List.of("orderId=2", "transactionId=0", "status=orphaned", "_=1")) {
+            when().get("/wallets/faucet/received?" + query)
+                    .then()
+                    .statusCode(400)
+                    .body("detail", containsString("`" + query.split("=", 2)[0] + "`, but this call takes only"))
+                    .body("detail", containsString("`memo`"));
+        }
+        when().get("/wallets/faucet?at=2026-01-01").then().statusCode(400).body("detail", containsString("takes none"));
     }
 
     @Test
-    void shouldNameAnIgnoredKeyAndRefuseItOnRequest() {
-        String wallet = "{\"label\":\"keyed\"}";
+    void shouldRefuseAKeyThatItCannotHonour() {
         String sale = "{\"order\":\"7\",\"card\":\"1\",\"asset\":\"NONE\",\"amount\":1}";
 
-        keyed("k", "wait=1", wallet, "/wallets").statusCode(201).header("Rensa-Ignored-Parameters", "Idempotency-Key");
-        keyed("k", "handling=strict", wallet, "/wallets").statusCode(400).body("detail", containsString("no effect"));
-        keyed("k", "handling=strict", sale, "/sales").statusCode(400).body("detail", containsString("`order`"));
-        keyed("7", "handling=strict", sale, "/sales?shop=none").body("code", equalTo("unknown-wallet"));
-        keyed("honoured", "handling=strict", PAYMENT, "/wallets/faucet/transfers")
-                .statusCode(202)
-                .header("Rensa-Ignored-Parameters", nullValue());
+        for (String path : List.of("/wallets", "/wallets/faucet/accounts", "/wallets/faucet/cards", "/keys")) {
+            keyed("k", "wait=1", "{}", path).statusCode(400).body("detail", containsString("takes no `Idempotency-Key`"));
+        }
+        keyed("k", "wait=1", sale, "/sales").statusCode(400).body("detail", containsString("`order`"));
+        keyed("7", "wait=1", sale, "/sales?shop=none").body("code", equalTo("unknown-wallet"));
+        keyed("honoured", "wait=1", PAYMENT, "/wallets/faucet/transfers").statusCode(202);
     }
 
     @Test

@@ -634,7 +634,7 @@ class TillPageTest extends PageTestBase {
             LostAnswerPageTest.answering(refusal).accept(route);
         } else if (line == Line.IMPATIENT) {
             Map<String, String> headers = new HashMap<>(route.request().headers());
-            headers.put("prefer", "handling=strict");
+            headers.remove("prefer");
             route.resume(new Route.ResumeOptions().setHeaders(headers));
         } else {
             route.resume();

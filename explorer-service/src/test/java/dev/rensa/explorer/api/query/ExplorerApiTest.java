@@ -385,6 +385,6 @@ class ExplorerApiTest {
     void shouldRefuseFiltersAndMisspeltCursorsOfAListThatPagesByItsPath() {
         given().get("/api/blocks?height=1").then().statusCode(400);
         given().get("/api/blocks?cursr=1").then().statusCode(400);
-        given().get("/api/blocks?_time=1").then().statusCode(200);
+        given().get("/api/blocks?_time=1").then().statusCode(400);
     }
 }

@@ -28,9 +28,6 @@ import org.jspecify.annotations.Nullable;
 /** Sends HTTP calls to one wallet service, and retries a failed call where a retry is safe. Thread-safe. */
 public final class WalletConnection implements AutoCloseable {
 
-    /** This Prefer value makes the wallet reject unknown query parameters instead of ignoring them. */
-    private static final String STRICT = "handling=strict";
-
     private final URI base;
     private final Supplier<Map<String, String>> credentials;
     private final Duration timeout;
@@ -289,8 +286,10 @@ public final class WalletConnection implements AutoCloseable {
                         call.body.length == 0
                                 ? HttpRequest.BodyPublishers.noBody()
                                 : HttpRequest.BodyPublishers.ofByteArray(call.body))
-                .header("Accept", "application/json, application/problem+json")
-                .header("Prefer", seconds > 0 ? STRICT + ", wait=" + seconds : STRICT);
+                .header("Accept", "application/json, application/problem+json");
+        if (seconds > 0) {
+            request.header("Prefer", "wait=" + seconds);
+        }
         credentials
                 .get()
                 .forEach((name, value) ->

@@ -1,5 +1,7 @@
 package dev.rensa.service.description;
 
+import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
+import dev.rensa.service.http.NullRefusal;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
@@ -189,7 +191,7 @@ public final class ContractFilter implements OASFilter {
             if (!nullable || (!request && !omitsNull(component))) {
                 required.add(name);
             }
-            if (nullable && (request ? !required.contains(name) : !omitsNull(component))) {
+            if (nullable && (request ? !required.contains(name) && !refusesNull(component) : !omitsNull(component))) {
                 schema.addProperty(name, orNull(property));
             }
         }
@@ -204,6 +206,12 @@ public final class ContractFilter implements OASFilter {
     private static String jsonName(RecordComponentInfo component) {
         AnnotationInstance renamed = field(component).declaredAnnotation(RENAMED);
         return renamed == null ? component.name() : renamed.value().asString();
+    }
+
+    private static boolean refusesNull(RecordComponentInfo component) {
+        AnnotationInstance reader = field(component).declaredAnnotation(JsonDeserialize.class.getName());
+        AnnotationValue type = reader == null ? null : reader.value("using");
+        return type != null && type.asClass().name().equals(DotName.createSimple(NullRefusal.class));
     }
 
     /** By an annotation of the component, or of its record. */

@@ -1,5 +1,7 @@
 package dev.rensa.service.http;
 
+import java.util.Locale;
+import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.ext.web.RoutingContext;
 import jakarta.inject.Singleton;
@@ -10,6 +12,8 @@ import org.jboss.resteasy.reactive.server.SimpleResourceInfo;
 /** Checks a call against its route, before its parameters and its body are read. */
 @Singleton
 public class CallGuard {
+
+    static final String KEY = "Idempotency-Key";
 
     private static final Logger AUDIT = Logger.getLogger("dev.rensa.audit");
 
@@ -32,29 +36,30 @@ public class CallGuard {
             rules.requireAdmin(request);
             logWhenAnswered(context);
         }
-        if (!MethodGuard.reads(request)) {
+        if (request.method().equals(HttpMethod.POST)) {
             checkKey(route, request);
         }
         if (request.query() != null && rules.isApi(route.template())) {
-            rules.queries().check(route.query().keySet(), context.queryParams(), route.call());
-            IgnoredParameters.report(route.query().keySet(), context);
+            rules.queries().check(route.query().keySet(), context.queryParams());
+            PreferHeader.confirmStrictHandling(request);
         }
     }
 
+    /** A client would trust an ignored key, and repeat its call. The other methods can be repeated without a key. */
     private static void checkKey(Route route, HttpServerRequest request) {
-        if (!request.headers().contains(IgnoredKey.NAME)) {
-            request.headers().forEach((name, _) -> refuseMisspeltKey(name));
+        if (!request.headers().contains(KEY)) {
+            request.headers().forEach((name, _) -> refuseOtherNameOfKey(name));
         } else if (!route.readsKey()) {
-            IgnoredKey.report(request, "leave it out, and check the call's effect before you repeat the call");
+            throw ProblemException.malformed("this call takes no `" + KEY
+                    + "`: leave the header out, and check the call's effect before you repeat the call");
         }
     }
 
-    /** A client that sends {@code X-Idempotency-Key} would pay again with each repetition. */
-    private static void refuseMisspeltKey(String header) {
-        // Most headers are shorter, and each sale passes here.
-        if (header.length() >= IgnoredKey.NAME.length() - 2 && InputNames.resembles(header, IgnoredKey.NAME)) {
+    /** Other APIs call the header {@code X-Idempotency-Key}, for example. */
+    private static void refuseOtherNameOfKey(String header) {
+        if (header.toLowerCase(Locale.ROOT).contains("idempot")) {
             throw ProblemException.malformed("the header `" + JsonProblems.printable(header)
-                    + "` has no effect: write `" + IgnoredKey.NAME + "` if this call takes a key");
+                    + "` has no effect: write `" + KEY + "` if this call takes a key");
         }
     }
 

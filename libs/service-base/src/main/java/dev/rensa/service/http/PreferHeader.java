@@ -11,9 +11,6 @@ public final class PreferHeader {
 
     public static final String NAME = "Prefer";
 
-    /** Asks a service to refuse query parameters that it would ignore. */
-    public static final String STRICT = "handling=strict";
-
     /** The response header that names the preferences which were followed. */
     private static final String APPLIED = "Preference-Applied";
 
@@ -39,7 +36,10 @@ public final class PreferHeader {
         request.response().headers().add(APPLIED, preference);
     }
 
-    static boolean isStrict(HttpServerRequest request) {
-        return value(request, "handling").filter("strict"::equals).isPresent();
+    /** Every query is handled strictly. The library of release 0.8 refuses a filtered list without this confirmation. */
+    static void confirmStrictHandling(HttpServerRequest request) {
+        if (value(request, "handling").filter("strict"::equals).isPresent()) {
+            confirm(request, "handling=strict");
+        }
     }
 }

@@ -26,9 +26,6 @@ public record Route(
         boolean administrative,
         boolean readsKey) {
 
-    /** The explorer has the lists of Esplora, whose cursors are part of the path. */
-    private static final Pattern PAGED_BY_PATH = Pattern.compile("/api/(blocks|.*/txs)(/mempool)?(/\\{\\w+})?");
-
     /** A query parameter with its Java type, and its annotations. */
     public record Parameter(Class<?> type, List<Annotation> annotations) {}
 
@@ -50,21 +47,6 @@ public record Route(
             }
         }
         return true;
-    }
-
-    QueryRules.Call call() {
-        if (!method.equals("GET")) {
-            return QueryRules.Call.CHANGE;
-        }
-        if (produces.contains(MediaType.TEXT_HTML)) {
-            return QueryRules.Call.PAGE;
-        }
-        boolean isList = query.containsKey("limit")
-                || query.containsKey("after")
-                || query.containsKey("from")
-                || PAGED_BY_PATH.matcher(template).matches()
-                || produces.contains(MediaType.SERVER_SENT_EVENTS);
-        return isList ? QueryRules.Call.LIST : QueryRules.Call.READ;
     }
 
     long variables() {

@@ -159,10 +159,9 @@ public class Routes {
     }
 
     private static boolean readsKey(Method method) {
-        return method.isAnnotationPresent(IgnoredKey.ReportedByRoute.class)
-                || Stream.of(method.getParameters())
+        return Stream.of(method.getParameters())
                         .flatMap(parameter -> Stream.ofNullable(parameter.getAnnotation(HeaderParam.class)))
-                        .anyMatch(header -> header.value().equals(IgnoredKey.NAME));
+                        .anyMatch(header -> header.value().equals(CallGuard.KEY));
     }
 
     private static String template(Method method) {

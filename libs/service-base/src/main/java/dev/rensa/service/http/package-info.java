@@ -5,7 +5,7 @@
 /// once its resource method is known. [ProblemMappers] turns every exception into a problem document.
 ///
 /// **The resource methods are the only list of routes.** [Routes] reads their annotations, so a new path needs no
-/// entry anywhere else. Only a new name of a parameter needs one in [InputNames].
+/// entry anywhere else.
 ///
 /// **The services speak only HTTP/1.1.** Their limits measure and close connections, which HTTP/2 would share between
 /// unrelated requests. A client that prefers HTTP/2 falls back by itself.

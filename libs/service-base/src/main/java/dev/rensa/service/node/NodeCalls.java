@@ -75,8 +75,7 @@ public final class NodeCalls {
                 // The client would inherit the server's setting, and pass answers to a native decoder.
                 .enableCompression(false)
                 .httpClientRequestCustomizer(new AnswerLimit(timeout.multipliedBy(BODY_TIMEOUTS)))
-                .register(new LenientJson())
-                .register(new StrictHandling());
+                .register(new LenientJson());
     }
 
     /**
@@ -282,14 +281,6 @@ public final class NodeCalls {
         String message = failure.getMessage();
         return "the answer of " + url + " cannot be read: "
                 + (message == null ? failure.getClass().getSimpleName() : message);
-    }
-
-    /** A node of the previous release must refuse an unknown filter, instead of answering without it. */
-    private static final class StrictHandling implements ClientRequestFilter {
-        @Override
-        public void filter(ClientRequestContext request) {
-            request.getHeaders().add(PreferHeader.NAME, PreferHeader.STRICT);
-        }
     }
 
     private static final class LenientJson implements ContextResolver<ObjectMapper> {

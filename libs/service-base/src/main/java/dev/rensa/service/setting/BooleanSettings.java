@@ -16,8 +16,8 @@ import org.eclipse.microprofile.config.spi.Converter;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads every boolean setting as SmallRye Config does, and remembers those with an unknown word. This includes the
- * settings of Quarkus.
+ * Reads every boolean setting as SmallRye Config does, but refuses an unknown word, which would count as false.
+ * This includes the settings of Quarkus.
  */
 // The built-in converter has priority 1.
 @Priority(200)
@@ -29,16 +29,6 @@ public final class BooleanSettings implements Converter<Boolean> {
     private static final Set<String> TRUE = Set.of("true", "1", "yes", "y", "on", "ja", "j", "si", "sim", "oui");
     private static final Set<String> FALSE = Set.of("false", "0", "no", "n", "off", "nein", "não", "non");
 
-    /** A converter gets only the value. The thread has looked it up just before, so this is its name. */
-    private static final ThreadLocal<String> LAST_NAME = ThreadLocal.withInitial(() -> "A setting");
-
-    private static final Map<String, String> MISTYPED = new ConcurrentHashMap<>();
-
-    /** The names and values of the mistyped settings that this process has read. */
-    static SortedMap<String, String> mistyped() {
-        return new TreeMap<>(MISTYPED);
-    }
-
     @Override
     public @Nullable Boolean convert(String value) {
         String word = value.trim().toLowerCase(Locale.ROOT);
@@ -46,23 +36,8 @@ public final class BooleanSettings implements Converter<Boolean> {
             return null;
         }
         if (!TRUE.contains(word) && !FALSE.contains(word)) {
-            MISTYPED.put(LAST_NAME.get(), value);
+            throw new IllegalArgumentException("set it to true or false");
         }
         return TRUE.contains(word);
-    }
-
-    /** Notes the name of each setting that is looked up. It runs outside of profiles and expressions. */
-    @Priority(Priorities.APPLICATION)
-    public static final class Names implements ConfigSourceInterceptor {
-
-        @Serial
-        private static final long serialVersionUID = 1L;
-
-        @Override
-        public @Nullable ConfigValue getValue(ConfigSourceInterceptorContext context, String name) {
-            ConfigValue value = context.proceed(name);
-            LAST_NAME.set(name);
-            return value;
-        }
     }
 }

@@ -13,7 +13,7 @@ import java.util.Set;
 import org.eclipse.microprofile.config.Config;
 import org.jboss.logging.Logger;
 
-/** Reports the typos that {@link BooleanSettings} has found, and an unknown format of the log. */
+/** Reports an unknown format of the log. */
 @Singleton
 class MistypedSettings {
 
@@ -22,20 +22,11 @@ class MistypedSettings {
     /** Runs before the service's own start, which may fail because of the typo. */
     void report(
             @Observes @Priority(Interceptor.Priority.PLATFORM_BEFORE) StartupEvent start,
-            MeterRegistry meters,
             Config config) {
         config.getOptionalValue(JsonLog.SETTING, String.class)
                 .filter(format -> !Set.of(JsonLog.TEXT, JsonLog.JSON).contains(format))
                 .ifPresent(format -> LOG.warnf(
                         "%s is %s, which counts as text. Set it to text or json.",
                         JsonLog.SETTING, Printable.quoted(format)));
-        BooleanSettings.mistyped()
-                .forEach((name, value) -> LOG.warnf(
-                        "%s is %s, which counts as false. Set it to true or false.", name, Printable.quoted(value)));
-        Gauge.builder(
-                        "rensa.settings.mistyped",
-                        () -> BooleanSettings.mistyped().size())
-                .description("Boolean settings whose value is neither true nor false")
-                .register(meters);
     }
 }

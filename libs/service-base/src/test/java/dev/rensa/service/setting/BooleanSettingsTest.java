@@ -1,5 +1,6 @@
 package dev.rensa.service.setting;
 
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.smallrye.config.EnvConfigSource;
@@ -13,17 +14,17 @@ import org.junit.jupiter.params.provider.ValueSource;
 class BooleanSettingsTest {
 
     @Test
-    void shouldNameEachMistypedSettingAndReadItAsFalse() {
+    void shouldRefuseAMistypedSettingByItsName() {
         Config config = environment(Map.of(
                         "SHOP_OPEN", "ture", "SHOP_TAKES_CARDS", "${CARDS}", "CARDS", "enabled", "SHOP_NAME", "ture"))
                 .addDiscoveredConverters()
                 .build();
 
-        assertThat(config.getValue("shop.open", boolean.class)).isFalse();
-        assertThat(config.getOptionalValue("shop.takes-cards", Boolean.class)).contains(false);
+        assertThatThrownBy(() -> config.getValue("shop.open", boolean.class))
+                .hasMessageContainingAll("shop.open", "ture", "true or false");
+        assertThatThrownBy(() -> config.getOptionalValue("shop.takes-cards", Boolean.class))
+                .hasMessageContainingAll("shop.takes-cards", "enabled");
         assertThat(config.getValue("shop.name", String.class)).isEqualTo("ture");
-        assertThat(BooleanSettings.mistyped().tailMap("shop."))
-                .isEqualTo(Map.of("shop.open", "ture", "shop.takes-cards", "enabled"));
     }
 
     @ParameterizedTest
@@ -33,7 +34,6 @@ class BooleanSettingsTest {
 
         assertThat(environment(variables).addDiscoveredConverters().build().getOptionalValue("known", Boolean.class))
                 .isEqualTo(environment(variables).build().getOptionalValue("known", Boolean.class));
-        assertThat(BooleanSettings.mistyped()).doesNotContainKey("known");
     }
 
     private static SmallRyeConfigBuilder environment(Map<String, String> variables) {

@@ -53,7 +53,7 @@ final class TillConnection implements AutoCloseable {
         String body = post.body().replace('\'', '"');
         String request =
                 method + " " + post.path() + " HTTP/1.1\r\nHost: " + host + "\r\nX-Rensa-Api-Key: " + post.key()
-                        + "\r\nIdempotency-Key: " + post.idempotencyKey()
+                        + (post.path().endsWith("/transfers") ? "\r\nIdempotency-Key: " + post.idempotencyKey() : "")
                         + "\r\nPrefer: wait=50\r\nContent-Type: application/json\r\nContent-Length: "
                         + body.getBytes(UTF_8).length + "\r\n\r\n" + body;
         try {

@@ -50,7 +50,8 @@ record PlainHttp(URI url, Map<String, String> headers) {
 
     /** Sends a new request, and waits for its result. The body has apostrophes in place of quotation marks. */
     Answer post(String path, String body) {
-        return with("Idempotency-Key", UUID.randomUUID().toString())
+        boolean takesKey = path.matches(".*/(transfers|operations|payouts|refunds|faucet|holds|holds/.*)(\\?.*)?");
+        return (takesKey ? with("Idempotency-Key", UUID.randomUUID().toString()) : this)
                 .with("Prefer", "wait=50")
                 .send("POST", path, body.replace('\'', '"'));
     }

@@ -104,21 +104,13 @@ class RestToolsIT {
     @ParameterizedTest
     @MethodSource("services")
     void shouldReadOrRefuseEachParameter(DescribedService service) {
-        StrayParameters stray = new StrayParameters(SERVICES);
-
         assertThat(service.operations())
-                .flatMap(operation -> stray.passedOver(operation, http(service)))
+                .flatMap(operation -> StrayParameters.passedOver(operation, http(service)))
                 .isEmpty();
     }
 
     @Test
-    void shouldIgnoreCacheBustersButNoMisspeltIdempotencyKey() {
-        String body = "{\"label\":\"busted\"}";
-
-        assertThat(http(WALLET)
-                        .post("/wallets?_=1&t=1&ts=1&cb=1&nocache=1", body)
-                        .status())
-                .isEqualTo(201);
+    void shouldRefuseAnIdempotencyKeyUnderAnotherName() {
         assertThat(http(WALLET)
                         .with("X-Idempotency-Key", "1")
                         .send("POST", "/faucet", "{}")

@@ -74,11 +74,8 @@ final class GuardedNetwork implements AutoCloseable {
         http = HttpClient.newBuilder().sslContext(tls.trusted()).build();
         nodes = LocalNetwork.ofValidators(directory, 1, 2, genesis, ofEveryNode());
         tls.serving(tlsPort("node")).forEach(follower()::set);
-        follower().set("rensa.lab.enabled", "flase");
-        follower().set("quarkus.http.access-log.enabled", "ture");
 
         Map<String, String> ofExplorer = new HashMap<>(tls.serving(tlsPort("explorer")));
-        ofExplorer.put("quarkus.http.access-log.enabled", "ture");
         ofExplorer.putAll(toNode("explorer"));
         explorer = new LocalExplorer(nodes, "explorer", ofExplorer);
 

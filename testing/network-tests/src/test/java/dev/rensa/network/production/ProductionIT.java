@@ -244,16 +244,6 @@ class ProductionIT {
         assertThat(Files.readString(output)).contains("The backup is valid").doesNotContain("Added 0 ");
     }
 
-    @Test
-    void shouldStartWithMistypedSettingsAndReportThem() {
-        assertThat(network.follower().log())
-                .content()
-                .contains("rensa.lab.enabled is \"flase\", which counts as false")
-                .contains("quarkus.http.access-log.enabled is \"ture\"");
-        assertThat(network.follower().metric("rensa_settings_mistyped")).isEqualTo(2);
-        assertThat(network.explorer().metric("rensa_settings_mistyped")).isEqualTo(1);
-    }
-
     /** Runs last, because the client of the other tests trusts only the first authority. */
     @Test
     @Order(Integer.MAX_VALUE)

@@ -1,5 +1,6 @@
 package dev.rensa.wallet.api.admin;
 
+import dev.rensa.service.http.NullRefusal;
 import static dev.rensa.wallet.api.common.WalletInputs.NAME_PATTERN;
 import static dev.rensa.wallet.key.Wallet.MAX_LABEL_LENGTH;
 
@@ -61,7 +62,7 @@ public final class AdminBodies {
             @NotNull @Pattern(regexp = "reader|spender|approver|till|enroller|admin") @Schema(examples = "spender")
             String role,
 
-            @Size(min = 1, max = WalletScope.MAX_WALLETS) @Nullable
+            @JsonDeserialize(using = NullRefusal.class) @Size(min = 1, max = WalletScope.MAX_WALLETS) @Nullable
             List<@NotNull String> wallets,
 
             @Nullable String shop,
@@ -97,6 +98,6 @@ public final class AdminBodies {
 
     /** The decision to follow another ledger. */
     public record NewLedger(
-            @NotNull @JsonDeserialize(using = ExactBoolean.class)
+            @NotNull 
             Boolean payAgain) {}
 }

@@ -179,7 +179,11 @@ public final class OperationReader {
     }
 
     private static boolean hasAmount(AssetBodies.NewOperation body) {
-        return RequestReader.isGiven(body.amount()) || RequestReader.isGiven(body.quantity());
+        if (RequestReader.isGiven(body.amount()) || RequestReader.isGiven(body.quantity())) {
+            return true;
+        }
+        RequestReader.requireLeftOut(body.amount(), body.quantity());
+        return false;
     }
 
     private PublicKey guardian(PublicKey named) {

@@ -1,5 +1,7 @@
 package dev.rensa.wallet.api.common;
 
+import java.util.stream.Stream;
+import java.util.Objects;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.rensa.protocol.address.Address;
 import dev.rensa.protocol.address.InvalidAddressException;
@@ -23,6 +25,13 @@ public final class RequestReader {
 
     public static boolean isGiven(@Nullable JsonNode node) {
         return node != null && !node.isNull();
+    }
+
+    /** Refuses amounts that are null where no amount means everything. A client's failed calculation can give null. */
+    public static void requireLeftOut(@Nullable JsonNode... amounts) {
+        if (Stream.of(amounts).anyMatch(Objects::nonNull)) {
+            throw ProblemException.malformed("the amount is null: give an amount, or leave its fields out to mean all");
+        }
     }
 
     /** Exactly one of an integer of mon and a decimal text of coins, above zero. */

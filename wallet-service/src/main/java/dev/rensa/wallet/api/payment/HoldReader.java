@@ -50,6 +50,9 @@ final class HoldReader {
 
     HoldOperation take(HoldTerms terms, HoldBodies.NewTake body) {
         Size size = new Size(body.amount(), body.coins(), body.quantity());
+        if (!size.isGiven()) {
+            RequestReader.requireLeftOut(body.amount(), body.coins(), body.quantity());
+        }
         Leg held = terms.held();
         // The payer chooses the terms, so a payee who only charges must not pay a price, or get other points.
         if (terms.hasPrice()) {

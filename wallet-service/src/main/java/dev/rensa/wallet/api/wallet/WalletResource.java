@@ -210,12 +210,7 @@ public class WalletResource {
     @APIResponse(responseCode = "200", description = "The wallet")
     @APIResponse(responseCode = "404", description = "unknown-wallet")
     @RecoveryNeeds({})
-    public WalletViews.WalletView getWallet(@PathParam("id") String id, @Context UriInfo uri) {
-        // Today's balance would look like an answer to these parameters.
-        if (Stream.of("at", "height").anyMatch(uri.getQueryParameters()::containsKey)) {
-            throw ProblemException.malformed(
-                    "this call shows a wallet now; /wallets/{id}/balance takes `at` and `height`");
-        }
+    public WalletViews.WalletView getWallet(@PathParam("id") String id) {
         Wallet wallet = lookup.wallet(id);
         try {
             List<PublicKey> keys = wallet.accounts().stream().map(Account::key).toList();

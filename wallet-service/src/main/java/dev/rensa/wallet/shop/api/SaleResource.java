@@ -1,5 +1,6 @@
 package dev.rensa.wallet.shop.api;
 
+import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
 import static dev.rensa.wallet.transfer.recovery.RecoveryNeed.COMPLETE_HISTORY;
 import static dev.rensa.wallet.transfer.recovery.RecoveryNeed.EVERYTHING;
 import static dev.rensa.wallet.transfer.recovery.RecoveryNeed.NEXT_NONCE;
@@ -12,7 +13,6 @@ import dev.rensa.protocol.asset.AssetDefinition;
 import dev.rensa.protocol.asset.Day;
 import dev.rensa.protocol.receipt.ReceiptDocument;
 import dev.rensa.protocol.verdict.RejectionReason;
-import dev.rensa.service.http.IgnoredKey;
 import dev.rensa.service.http.ProblemException;
 import dev.rensa.wallet.api.asset.OperationReader;
 import dev.rensa.wallet.api.common.RequestReader;
@@ -144,12 +144,15 @@ public class SaleResource {
                     + " standstill: this attempt charged nothing, so take another payment. If an earlier attempt got"
                     + " no answer, repeat the sale until it is accepted, and then cancel it")
     @RecoveryNeeds({COMPLETE_HISTORY, EVERYTHING, NEXT_NONCE, NOT_FOUND, REFUSAL})
-    @IgnoredKey.ReportedByRoute
     public Response createSale(
             @QueryParam("shop") @SellerLookup.Shop @Nullable String shop,
+            @HeaderParam(WalletInputs.IDEMPOTENCY_KEY) @Parameter(hidden = true) @Nullable String key,
             @NotNull @Valid TillBodies.NewSale body,
             @Context HttpServerRequest request) {
-        IgnoredKey.reportUnless(body.order(), request, "`order` identifies a sale, so send that as the key, or no key");
+        if (key != null && !key.equals(body.order())) {
+            throw ProblemException.malformed(
+                    "`order` identifies a sale, so send that as the `Idempotency-Key`, or leave the header out");
+        }
         Seller seller = sellers.seller(shop);
         AssetDefinition asset = sellers.asset(body.asset());
         long spent = Objects.requireNonNullElse(units(body.amount(), body.quantity(), "", asset), 0L);
@@ -268,7 +271,9 @@ public class SaleResource {
         TillRefunds.Part part = new TillRefunds.Part(
                 units(body.amount(), body.quantity(), "", asset),
                 units(body.earnAmount(), body.earnQuantity(), "earn", asset));
-        if (!part.isWhole()) {
+        if (part.isWhole()) {
+            RequestReader.requireLeftOut(body.amount(), body.quantity(), body.earnAmount(), body.earnQuantity());
+        } else {
             requirePositive(
                     Objects.requireNonNullElse(part.spent(), 0L), Objects.requireNonNullElse(part.earned(), 0L));
             if (key == null) {

@@ -6,7 +6,7 @@ import { judge } from "../forms.js";
 import { exact, sentence } from "../money.js";
 import { pathOf } from "./catalog.js";
 
-const WAIT = { Prefer: "handling=strict, wait=10" };
+const WAIT = { Prefer: "wait=10" };
 const PAUSE_MILLIS = 1000;
 
 /** A recovery takes neither an amount nor a memo. */
