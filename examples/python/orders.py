@@ -32,6 +32,13 @@ database = sqlite3.connect("orders.db", isolation_level=None)
 database.execute("CREATE TABLE IF NOT EXISTS orders (memo TEXT PRIMARY KEY, payer TEXT, mon INTEGER, paid_on TEXT)")
 
 
+def refusal(problem, idempotency_key):
+    """Only the field `outcome` tells what became of earlier attempts with the same key."""
+    is_open = idempotency_key and not (problem.startswith("{") and "outcome" in json.loads(problem))
+    advice = "\nAn earlier attempt may be paid. Remove the cause, and run the same command again." if is_open else ""
+    return f"The wallet refused the request: {problem}{advice}"
+
+
 def call(path, body=None, idempotency_key=None):
     """Calls the wallet service, and repeats the unchanged request while the outcome is unknown."""
     headers = {"X-Rensa-Api-Key": os.environ["APP_KEY"], "Content-Type": "application/json"}
@@ -45,7 +52,7 @@ def call(path, body=None, idempotency_key=None):
                 return json.load(response)
         except HTTPError as error:
             if error.code != 429 and error.code < 500:
-                sys.exit(f"The wallet refused the request: {error.read().decode()}")
+                sys.exit(refusal(error.read().decode(), idempotency_key))
             failure, pause = error, int(error.headers.get("Retry-After", pause))
         except (OSError, HTTPException) as error:
             failure = error

@@ -50,10 +50,7 @@ public final class Cafe {
     /** Takes points as payment for an order. Returns false if the card has too few. */
     public boolean charge(String card, long points, String order) {
         try {
-            var sale = till.sale(order, card).spend(Quantity.of(points, POINT)).sendAndWait();
-            if (sale.isOfEarlierDay()) {
-                throw new IllegalArgumentException("order " + order + " was used on an earlier day");
-            }
+            till.sale(order, card).spend(Quantity.of(points, POINT)).sendAndWait();
             return true;
         } catch (RefusalException e) {
             if (e.reason() == RefusalReason.INSUFFICIENT_FUNDS) {

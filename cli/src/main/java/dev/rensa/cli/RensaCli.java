@@ -77,7 +77,7 @@ public final class RensaCli {
             if (arguments.contains("--json")) {
                 terminal.expectJson();
             }
-            CommandFailure failure = session.openRequests().reconsider(explain(e));
+            CommandFailure failure = explain(e);
             terminal.report(failure);
             // Scripts expect 1 from every failure of the launcher.
             boolean isRefusal = failure.isUsage() && isOfLauncher(words);

@@ -4,12 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rensa.fixture.WalletAnswer;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -28,9 +26,6 @@ class RepetitionTest {
             .on("GET /wallets", "{'wallets':[" + CAFE + "]}")
             .on("GET /wallets/c", CAFE);
 
-    @TempDir
-    Path home;
-
     RepetitionTest() throws IOException {}
 
     @AfterEach
@@ -40,28 +35,23 @@ class RepetitionTest {
 
     @ParameterizedTest
     @EnumSource
-    void shouldTellWhatAFirstAnswerMeans(WalletAnswer first) {
-        answer(first);
+    void shouldCallARequestUnpaidOnlyIfTheWalletDoes(WalletAnswer answer) {
+        answer(answer);
 
-        assertThat(List.of(run(PAY), run(CHARGE)))
-                .isSubsetOf(
-                        switch (first.meaning()) {
-                            case REFUSED -> List.of(1, 2);
-                            case NOT_NOW -> List.of(3);
-                            case UNKNOWN -> List.of(4);
+        assertThat(List.of(run(PAY), run(CHARGE), run(CHARGE + " --shop cafe")))
+                .containsOnly(
+                        switch (answer.meaning()) {
+                            case UNPAID -> 1;
+                            case NOT_NOW -> 3;
+                            case REFUSED, UNKNOWN -> 4;
                         });
     }
 
-    @ParameterizedTest
-    @EnumSource
-    void shouldStayInDoubtAfterALostAnswer(WalletAnswer second) {
-        answer(WalletAnswer.PROXY_GATEWAY);
-        assertThat(List.of(run(PAY), run(CHARGE))).containsOnly(4);
+    @Test
+    void shouldNotDoubtTheRefusalOfARandomKey() {
+        answer(WalletAnswer.KEY_REVOKED);
 
-        answer(second);
-
-        assertThat(List.of(run(PAY), run(CHARGE)))
-                .containsOnly(second.meaning() == WalletAnswer.Meaning.NOT_NOW ? 3 : second.endsDoubt() ? 1 : 4);
+        assertThat(run(withoutKey(PAY))).isEqualTo(1);
     }
 
     @Test
@@ -74,29 +64,7 @@ class RepetitionTest {
         }
 
         assertThat(run(PAY)).isEqualTo(4);
-        assertThat(run(PAY.replace("k1", "k2"))).isEqualTo(1);
-    }
-
-    @Test
-    void shouldEndTheDoubtWhenTheWalletHasLookedForTheKey() {
-        answer(WalletAnswer.PROXY_GATEWAY);
-        run(PAY);
-
-        wallet.on(TRANSFERS, 422, "{'code':'day-limit'}");
-        assertThat(run(PAY)).isEqualTo(1);
-        answer(WalletAnswer.LOCKED);
-        assertThat(run(PAY)).isEqualTo(1);
-    }
-
-    @Test
-    void shouldKeepNoFileOfAPaidRequest() {
-        answer(WalletAnswer.PROXY_GATEWAY);
-        run(PAY);
-
-        wallet.on(TRANSFERS, "{'id':'p1','state':'final','fee':0,'height':7}");
-
-        assertThat(run(PAY)).isZero();
-        assertThat(home.resolve(".local/state/rensa/open-requests")).isEmptyDirectory();
+        assertThat(run(withoutKey(PAY))).isEqualTo(1);
     }
 
     @Test
@@ -112,26 +80,7 @@ class RepetitionTest {
         wallet.on("GET /assets/POINT", point.formatted(""));
 
         assertThat(run(issue)).isEqualTo(4);
-        assertThat(run(issue.replace("k1", "k2"))).isEqualTo(1);
-    }
-
-    @Test
-    void shouldStayInDoubtWhenAnotherWalletUsesTheKeyOrTheOrderNumber() {
-        String bakery = CAFE.replace("'c'", "'b'").replace("cafe", "bakery");
-        answer(WalletAnswer.PROXY_GATEWAY);
-        assertThat(List.of(run(PAY), run(CHARGE + " --shop cafe"))).containsOnly(4);
-
-        wallet.on("GET /wallets", "{'wallets':[" + bakery + "]}")
-                .on("GET /wallets/b", bakery)
-                .on("POST /wallets/b/transfers", 422, "{'code':'day-limit'}")
-                .on("POST /sales", 422, "{'code':'till-limit'}");
-        assertThat(List.of(run(PAY.replace("cafe", "bakery")), run(CHARGE + " --shop bakery")))
-                .containsOnly(1);
-
-        answer(WalletAnswer.LOCKED);
-        assertThat(run(CHARGE + " --shop bakery")).isEqualTo(1);
-        wallet.on("GET /wallets", "{'wallets':[" + CAFE + "]}");
-        assertThat(List.of(run(PAY), run(CHARGE + " --shop cafe"))).containsOnly(4);
+        assertThat(run(withoutKey(issue))).isEqualTo(1);
     }
 
     @Test
@@ -145,21 +94,22 @@ class RepetitionTest {
         answer(WalletAnswer.KEY_REVOKED);
         assertThat(run(charge)).isEqualTo(4);
 
-        wallet.on("POST /sales", 202, sale.formatted("'earnState':'final','earlierDay':true"));
+        wallet.on("POST /sales", 409, "{'code':'order-of-earlier-day','outcome':'key-used'}");
         assertThat(run(charge)).as("the repetition on the next day").isEqualTo(4);
-        assertThat(run(charge.replace("--order 7", "--order 8")))
-                .as("a number that no open run has used")
-                .isEqualTo(1);
     }
 
     @Test
     void shouldWarnOfAnApprovalThatWasRefusedAfterARestore() {
         wallet.on(TRANSFERS, 202, "{'id':'a1','state':'refused','requestedBy':'key:clerk','restored':true}");
 
-        CliRun run = CliRun.of(PAY, Map.of("RENSA_WALLET_URL", wallet.url(), "HOME", home.toString()));
+        CliRun run = CliRun.of(PAY, Map.of("RENSA_WALLET_URL", wallet.url()));
 
         assertThat(run.status()).isEqualTo(4);
         assertThat(run.err()).contains("The original wallet may have paid it");
+    }
+
+    private static String withoutKey(String line) {
+        return line.replace(" --idempotency-key k1", "");
     }
 
     private void answer(WalletAnswer answer) {
@@ -167,7 +117,6 @@ class RepetitionTest {
     }
 
     private int run(String line) {
-        return CliRun.of(line, Map.of("RENSA_WALLET_URL", wallet.url(), "HOME", home.toString()))
-                .status();
+        return CliRun.of(line, Map.of("RENSA_WALLET_URL", wallet.url())).status();
     }
 }

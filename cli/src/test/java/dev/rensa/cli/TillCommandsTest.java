@@ -48,7 +48,7 @@ class TillCommandsTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
-        final   | 'earlierDay':true,'day':'2027-03-31'           | 1 | order 7 was completed on 2027-03-31
+        final   | 'earlierDay':true,'day':'2027-03-31'           | 4 | Order 7 is a sale of an earlier day
         final   | 'earlierDay':false                             | 4 | They follow later.
         pending | 'reasonCode':'standstill','reason':'no blocks' | 4 | is not final yet (no blocks)
         pending | 'cancelled':true                               | 4 | You can take another payment.

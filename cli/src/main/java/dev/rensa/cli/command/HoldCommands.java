@@ -141,7 +141,6 @@ public final class HoldCommands {
         }
         Terminal terminal = sending.session().terminal();
         if (!KeyedRequest.mayBePaid(earlier)) {
-            sending.session().openRequests().end();
             throw unknown(terminal);
         }
         terminal.confirm(

@@ -10,6 +10,8 @@ import dev.rensa.client.TillDesk;
 import dev.rensa.client.TillOrder;
 import dev.rensa.client.TillRefundOrder;
 import dev.rensa.client.amount.Quantity;
+import dev.rensa.client.error.RefusalException;
+import dev.rensa.client.error.RefusalReason;
 import dev.rensa.client.error.SaleFailedException;
 import dev.rensa.client.error.SaleNotFinalException;
 import dev.rensa.client.error.UnknownOutcomeException;
@@ -55,8 +57,7 @@ public final class TillCommands {
                     BigDecimal earned,
             @Mixin OrderOptions order,
             @Mixin WalletSession session) {
-        session.openRequests().identify("sale " + order.number);
-        TillOrder sale = order.shop.till(session).sale(order.number, card).spend(quantity(amount, symbol));
+        TillOrder sale = order.till(session).sale(order.number, card).spend(quantity(amount, symbol));
         sell(earned == null ? sale : sale.earn(quantity(earned, symbol)), order, session);
     }
 
@@ -70,8 +71,7 @@ public final class TillCommands {
             @Option(names = "--card", required = true, paramLabel = "CODE", description = CARD) String card,
             @Mixin OrderOptions order,
             @Mixin WalletSession session) {
-        session.openRequests().identify("sale " + order.number);
-        TillOrder sale = order.shop.till(session).sale(order.number, card).earn(quantity(amount, symbol));
+        TillOrder sale = order.till(session).sale(order.number, card).earn(quantity(amount, symbol));
         sell(sale, order, session);
     }
 
@@ -98,8 +98,7 @@ public final class TillCommands {
                     String key,
             @Mixin OrderOptions order,
             @Mixin WalletSession session) {
-        session.openRequests().identify("refund " + order.number + " " + key);
-        TillRefundOrder whole = order.shop.till(session).refund(order.number);
+        TillRefundOrder whole = order.till(session).refund(order.number);
         if (amount != null && symbol != null && key != null) {
             undo(whole.part(quantity(amount, symbol), key), order, session);
         } else if (amount == null && key == null) {
@@ -192,29 +191,6 @@ public final class TillCommands {
     private static void sell(TillOrder request, OrderOptions order, WalletSession session) {
         Terminal terminal = session.terminal();
         ShopSale sale = order.send(request::sendAndWait, " A new attempt needs a new --order.", session);
-        if (sale.isOfEarlierDay() && session.openRequests().isRepetition()) {
-            // The run without an outcome may have made that sale, or may have reused its number.
-            throw new CommandFailure(
-                            ExitStatus.OPEN,
-                            "order-of-earlier-day",
-                            "Order " + sale.order() + " was paid on "
-                                    + sale.json().text("day")
-                                    + ". If you are repeating that purchase, it is done. A purchase of a later day is"
-                                    + " not paid, and needs a new --order."
-                                    + (sale.isEarned()
-                                            ? ""
-                                            : " " + notEarned(sale).getMessage()))
-                    .with("sale", sale.json());
-        }
-        if (sale.isOfEarlierDay()) {
-            throw new CommandFailure(
-                            ExitStatus.REFUSED,
-                            "order-of-earlier-day",
-                            "No new sale was made: order " + sale.order() + " was completed on "
-                                    + sale.json().text("day") + ". A new purchase needs a new --order, for example"
-                                    + " with the date and the till.")
-                    .with("sale", sale.json());
-        }
         List<String> parts = new ArrayList<>();
         describe(parts, "spends", sale.spent());
         if (sale.isEarned()) {
@@ -296,9 +272,7 @@ public final class TillCommands {
             if (name == null) {
                 return session.rensa().till();
             }
-            String shop = session.names().wallet(name).id();
-            session.openRequests().belongsTo(shop);
-            return session.rensa().till(shop);
+            return session.rensa().till(session.names().wallet(name).id());
         }
     }
 
@@ -321,10 +295,30 @@ public final class TillCommands {
         @Mixin
         ShopOption shop = new ShopOption();
 
+        TillDesk till(WalletSession session) {
+            session.preparesRepetition(true);
+            TillDesk till = shop.till(session);
+            session.preparesRepetition(false);
+            return till;
+        }
+
         <T> T send(Function<Duration, T> sendAndWait, String afterFailure, WalletSession session) {
             try (var _ = session.terminal().progress("Waiting for finality")) {
-                return session.openRequests().send(() -> sendAndWait.apply(Duration.ofSeconds(timeoutSeconds)));
-            } catch (UnknownOutcomeException _) {
+                return sendAndWait.apply(Duration.ofSeconds(timeoutSeconds));
+            } catch (RefusalException e) {
+                if (e.reason() != RefusalReason.ORDER_OF_EARLIER_DAY) {
+                    throw e;
+                }
+                // Only the caller knows whether it repeats that purchase, so the status must not say "unpaid".
+                throw new CommandFailure(
+                        ExitStatus.OPEN,
+                        e.code(),
+                        "Order " + number + " is a sale of an earlier day. If you are repeating that purchase, it is"
+                                + " done. A new purchase is not paid, and needs a new --order.");
+            } catch (UnknownOutcomeException e) {
+                if (e.refusal().isPresent()) {
+                    throw e;
+                }
                 throw new CommandFailure(
                         ExitStatus.OPEN,
                         "unknown-outcome",

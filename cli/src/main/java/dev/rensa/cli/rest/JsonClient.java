@@ -32,8 +32,7 @@ public final class JsonClient {
                 .build();
     }
 
-    private static final Map<String, String> HEADERS =
-            Map.of("Accept", "application/json, " + Problem.MEDIA_TYPE);
+    private static final Map<String, String> HEADERS = Map.of("Accept", "application/json, " + Problem.MEDIA_TYPE);
 
     private final NodeConnection connection;
 

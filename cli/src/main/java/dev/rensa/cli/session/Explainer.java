@@ -35,12 +35,13 @@ public final class Explainer {
 
     public CommandFailure explain(Throwable thrown) {
         return switch (thrown) {
-            case CommandFailure failure -> failure;
+            case CommandFailure failure -> failure.code().equals("not-issuer") ? whilePreparing(failure) : failure;
             case RouteException route
             when route.isUnknownHost() ->
                 new CommandFailure(ExitStatus.UNAVAILABLE, "no-answer", String.valueOf(route.getMessage()));
             case RouteException route -> CommandFailure.usage(String.valueOf(route.getMessage()));
-            case RefusalException refusal -> onTheWay(refusal, refusal.code()).orElseGet(() -> refused(refusal));
+            case RefusalException refusal ->
+                onTheWay(refusal, refusal.code()).orElseGet(() -> whilePreparing(refused(refusal)));
             case WalletUnavailableException lost -> onTheWay(lost, lost.code()).orElseGet(() -> unavailable(lost));
             case UnknownOutcomeException unknown -> unknown(unknown);
             case NotFinalException open -> notFinal(open.payment());
@@ -101,7 +102,27 @@ public final class Explainer {
                 ExitStatus.UNAVAILABLE, failure.code().isEmpty() ? "no-answer" : failure.code(), message);
     }
 
-    private static CommandFailure unknown(UnknownOutcomeException unknown) {
+    /** A revoked API key, or an asset with a new issuer, can stop the repetition of a paid request. */
+    private CommandFailure whilePreparing(CommandFailure failure) {
+        return session.mayRepeat() && failure.status() == ExitStatus.REFUSED ? inDoubt(failure) : failure;
+    }
+
+    private static CommandFailure inDoubt(CommandFailure refusal) {
+        return new CommandFailure(
+                        ExitStatus.OPEN,
+                        "unknown-outcome",
+                        refusal.getMessage()
+                                + " This run changed nothing, but an earlier one may have been carried out."
+                                + " Remove the cause, and repeat the command with the same key or order number.")
+                .with("refusal", refusal.code());
+    }
+
+    private CommandFailure unknown(UnknownOutcomeException unknown) {
+        Optional<RefusalException> uncertain = unknown.refusal();
+        if (uncertain.isPresent()) {
+            return inDoubt(refused(uncertain.get()))
+                    .with("idempotencyKey", unknown.idempotencyKey().orElseThrow());
+        }
         if (unknown.getCause() instanceof RefusalException refusal
                 && refusal.code().equals("approval-refused")) {
             return new CommandFailure(

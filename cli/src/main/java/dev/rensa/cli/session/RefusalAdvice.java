@@ -30,7 +30,7 @@ final class RefusalAdvice {
         return (cause() + " " + wayOut()).strip();
     }
 
-    /** The wallet writes for programmers. Where it counts in mon or names a route, these sentences replace its own. */
+    /** The wallet writes for programmers. Where it lacks the coin's symbol or names a route, these sentences replace its own. */
     private String cause() {
         return switch (refusal.code()) {
             case "credentials-required" -> "This wallet needs a key.";

@@ -8,6 +8,7 @@ import dev.rensa.client.PaymentOrder;
 import dev.rensa.client.RensaWallet;
 import dev.rensa.client.amount.Coins;
 import dev.rensa.client.error.PaymentFailedException;
+import dev.rensa.client.error.UnknownOutcomeException;
 import dev.rensa.client.request.Where;
 import dev.rensa.client.view.Asset;
 import dev.rensa.client.view.OperationDetails;
@@ -29,6 +30,7 @@ public final class Sending {
     private static final int FAUCET_ATTEMPTS = 5;
 
     private @Nullable String key;
+    private boolean isRandom;
 
     @Option(names = "--no-wait", description = "end when the wallet has accepted it, before it is final")
     boolean noWait;
@@ -50,9 +52,7 @@ public final class Sending {
                     + " move-in and wallet create have fixed ones)")
     void useKey(@Nullable String given) {
         key = given;
-        if (given != null) {
-            session.openRequests().identifyByKey(given);
-        }
+        session.preparesRepetition(given != null);
     }
 
     public WalletSession session() {
@@ -71,7 +71,7 @@ public final class Sending {
     public String key() {
         if (key == null) {
             key = UUID.randomUUID().toString();
-            session.openRequests().identifyByKey(key);
+            isRandom = true;
         }
         if (!key.matches("[!-~]+")) {
             throw CommandFailure.usage("--idempotency-key takes ASCII characters without spaces, such as order-4711.");
@@ -81,15 +81,12 @@ public final class Sending {
 
     /** The wallet that pays. */
     public RensaWallet payer(String name) {
-        RensaWallet payer = session.names().wallet(name);
-        session.openRequests().belongsTo(payer.id());
-        return payer;
+        return session.names().wallet(name);
     }
 
     /** The wallet of an asset's issuer. Keys belong to one wallet, so a former issuer may have used the user's key. */
     public RensaWallet issuer(Asset asset) {
         RensaWallet issuer = session.issuer(asset);
-        session.openRequests().belongsTo(issuer.id());
         if (key != null) {
             session.rensa()
                     .payments()
@@ -111,7 +108,7 @@ public final class Sending {
 
     /** Uses this key unless the user has given one. */
     public void defaultKey(String fallback) {
-        useKey(key == null ? fallback : key);
+        key = key == null ? fallback : key;
     }
 
     /** Sends an order and shows its outcome. Takes a phrase such as {@code cafe pays 1.5 RNS to hanako}. */
@@ -199,7 +196,11 @@ public final class Sending {
         });
         Runtime.getRuntime().addShutdownHook(farewell);
         try (progress) {
-            return session.openRequests().send(() -> call.apply(progress));
+            session.preparesRepetition(false);
+            return call.apply(progress);
+        } catch (UnknownOutcomeException e) {
+            // No earlier run can have used a random key.
+            throw isRandom && e.refusal().isPresent() ? e.refusal().orElseThrow() : e;
         } finally {
             Runtime.getRuntime().removeShutdownHook(farewell);
         }

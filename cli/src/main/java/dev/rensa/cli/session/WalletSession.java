@@ -49,7 +49,7 @@ public final class WalletSession {
     Terminal terminal;
 
     private final NameBook names = new NameBook(this);
-    private final OpenRequests openRequests = new OpenRequests(this);
+    private boolean mayRepeat;
     private @Nullable Rensa rensa;
     private @Nullable ServiceStatus status;
     private Intent intent = new Intent.Other();
@@ -66,8 +66,16 @@ public final class WalletSession {
         return names;
     }
 
-    public OpenRequests openRequests() {
-        return openRequests;
+    /**
+     * Notes whether the command is preparing a request that an earlier run may have sent. A refusal of a look-up then
+     * says nothing about that run. Once the request is sent, the library tells whether its refusal is certain.
+     */
+    public void preparesRepetition(boolean isPreparing) {
+        mayRepeat = isPreparing;
+    }
+
+    boolean mayRepeat() {
+        return mayRepeat;
     }
 
     /** Notes what the command is about to send. */

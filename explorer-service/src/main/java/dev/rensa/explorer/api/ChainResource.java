@@ -12,7 +12,6 @@ import dev.rensa.explorer.api.view.TransactionInfo;
 import dev.rensa.protocol.api.TextFormats;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.TransactionId;
-import dev.rensa.service.http.ProblemException;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
 import jakarta.ws.rs.DefaultValue;
@@ -25,7 +24,6 @@ import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Request;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.UriInfo;
 import java.util.List;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
@@ -126,8 +124,7 @@ public class ChainResource {
     @GET
     @Path("address/{address}")
     @Operation(summary = "Balance and totals of an account")
-    public AccountInfo getAccount(
-            @PathParam("address") @Schema(pattern = TextFormats.ADDRESS) String address) {
+    public AccountInfo getAccount(@PathParam("address") @Schema(pattern = TextFormats.ADDRESS) String address) {
         return chain.account(address);
     }
 

@@ -3,7 +3,6 @@ package dev.rensa.explorer.web;
 import dev.rensa.explorer.api.problem.ExplorerProblem;
 import dev.rensa.service.http.HttpRules;
 import dev.rensa.service.http.ProblemException;
-import dev.rensa.service.http.QueryRules;
 import dev.rensa.service.http.Route;
 import dev.rensa.service.http.Routes;
 import dev.rensa.service.page.PagePreferences;

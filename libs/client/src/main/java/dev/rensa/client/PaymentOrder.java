@@ -17,7 +17,6 @@ import dev.rensa.client.view.Payment;
 import dev.rensa.client.view.PaymentApproval;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.UUID;
 
 /**
  * A payment that is ready to be sent. Nothing happens before {@link #send()} or {@link #sendAndWait()}.
@@ -32,15 +31,15 @@ public final class PaymentOrder {
     private final WalletCalls calls;
     private final HttpCall call;
     private final JsonObject body;
-    private final String key;
+    private final OrderKey key;
 
     PaymentOrder(WalletCalls calls, HttpCall call, JsonObject body) {
-        this(calls, call, body, UUID.randomUUID().toString());
+        this(calls, call, body, OrderKey.random());
     }
 
-    private PaymentOrder(WalletCalls calls, HttpCall call, JsonObject body, String key) {
+    private PaymentOrder(WalletCalls calls, HttpCall call, JsonObject body, OrderKey key) {
         this.calls = calls;
-        this.call = call.idempotencyKey(key);
+        this.call = call.idempotencyKey(key.text);
         this.body = body;
         this.key = key;
     }
@@ -72,12 +71,12 @@ public final class PaymentOrder {
 
     /** A key of ASCII characters without spaces that is unique for the paying wallet. */
     public PaymentOrder idempotencyKey(String newKey) {
-        return new PaymentOrder(calls, call, body, newKey);
+        return new PaymentOrder(calls, call, body, OrderKey.of(newKey));
     }
 
     /** The key with which it is sent. */
     public String idempotencyKey() {
-        return key;
+        return key.text;
     }
 
     /**
@@ -113,7 +112,7 @@ public final class PaymentOrder {
     }
 
     private Payment submit(Duration hold) {
-        JsonObject answer = calls.http.send(call.body(body).waitFor(hold), WalletCalls::accepted);
+        JsonObject answer = key.send(() -> calls.http.send(call.body(body).waitFor(hold), WalletCalls::accepted));
         if (!answer.has("requestedBy")) {
             return new Payment(answer);
         }
@@ -124,22 +123,19 @@ public final class PaymentOrder {
             if (!answer.flag("restored")) {
                 throw refusal;
             }
-            calls.http.keepUnanswered(call);
             throw new UnknownOutcomeException(
                     "approval " + approval.id() + " was refused after a restore. Look in the ledger whether the"
                             + " original wallet has paid it",
-                    key,
+                    key.text,
                     refusal);
         }
-        // An approval can be paid at any time, so a refused repetition says nothing about it.
-        calls.http.keepUnanswered(call);
         // The wallet answers a repeated order with its approval, also after that has become a payment.
         String id = approval.paymentId().orElseThrow(() -> new ApprovalPendingException(approval));
         try {
             return new Payment(
                     WalletCalls.accepted(new PaymentJournal(calls).get(id).json(), true));
         } catch (RensaException e) {
-            throw new UnknownOutcomeException("the approved payment " + id + " could not be read", key, e);
+            throw new UnknownOutcomeException("the approved payment " + id + " could not be read", key.text, e);
         }
     }
 

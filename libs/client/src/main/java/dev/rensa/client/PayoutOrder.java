@@ -18,7 +18,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
@@ -37,9 +36,9 @@ public final class PayoutOrder {
     private final Function<JsonObject, HttpCall> request;
 
     private final JsonObject options;
-    private final String key;
+    private final OrderKey key;
 
-    private PayoutOrder(WalletCalls calls, Function<JsonObject, HttpCall> request, JsonObject options, String key) {
+    private PayoutOrder(WalletCalls calls, Function<JsonObject, HttpCall> request, JsonObject options, OrderKey key) {
         this.calls = calls;
         this.request = request;
         this.options = options;
@@ -60,19 +59,11 @@ public final class PayoutOrder {
             }
             return call.body(options.with("lines", json));
         };
-        return new PayoutOrder(
-                calls,
-                request,
-                JsonObject.EMPTY.with("asset", asset),
-                UUID.randomUUID().toString());
+        return new PayoutOrder(calls, request, JsonObject.EMPTY.with("asset", asset), OrderKey.random());
     }
 
     static PayoutOrder ofTable(WalletCalls calls, HttpCall call, byte[] table, String mediaType) {
-        return new PayoutOrder(
-                calls,
-                call.body(table, mediaType)::query,
-                JsonObject.EMPTY,
-                UUID.randomUUID().toString());
+        return new PayoutOrder(calls, call.body(table, mediaType)::query, JsonObject.EMPTY, OrderKey.random());
     }
 
     static String mediaType(Path table) {
@@ -106,12 +97,12 @@ public final class PayoutOrder {
 
     /** A key of ASCII characters without spaces that is unique for the paying wallet. */
     public PayoutOrder idempotencyKey(String newKey) {
-        return new PayoutOrder(calls, request, options, newKey);
+        return new PayoutOrder(calls, request, options, OrderKey.of(newKey));
     }
 
     /** The key with which it is sent. */
     public String idempotencyKey() {
-        return key;
+        return key.text;
     }
 
     /**
@@ -123,9 +114,9 @@ public final class PayoutOrder {
      */
     @CanIgnoreReturnValue
     public PayoutSummary send() {
-        return calls.http.send(
-                request.apply(options).idempotencyKey(key),
-                (json, repeated) -> new PayoutSummary(WalletCalls.accepted(json, repeated)));
+        return key.send(() -> calls.http.send(
+                request.apply(options).idempotencyKey(key.text),
+                (json, repeated) -> new PayoutSummary(WalletCalls.accepted(json, repeated))));
     }
 
     /** Like {@link #sendAndWait(Duration, Consumer)} with the client's wait time. */

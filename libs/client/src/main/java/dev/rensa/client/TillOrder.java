@@ -56,7 +56,7 @@ public final class TillOrder {
 
     /**
      * Returns only a final sale. It also waits for the earned points, but a paid sale stands without them: {@link
-     * ShopSale#isEarned()} tells. Also check {@link ShopSale#isOfEarlierDay()}.
+     * ShopSale#isEarned()} tells.
      * It also throws what {@link #send()} throws.
      *
      * @throws SaleFailedException if it was accepted and has ended unpaid
@@ -68,10 +68,7 @@ public final class TillOrder {
         ShopSale accepted = submit(WalletCalls.hold(limit));
         WalletCalls.Waited<ShopSale> waited = till.await(accepted, time, TillOrder::endsWaiting);
         TillDesk.requireFinal("order " + accepted.order(), waited.last().json(), waited);
-        return new ShopSale(waited.last()
-                .json()
-                .with("repeated", accepted.isRepeated())
-                .with("earlierDay", accepted.isOfEarlierDay()));
+        return new ShopSale(waited.last().json().with("repeated", accepted.isRepeated()));
     }
 
     /** Points that wait for a reason, such as the issuer's limit, can take days. */
@@ -83,10 +80,22 @@ public final class TillOrder {
 
     private ShopSale submit(Duration hold) {
         HttpCall call = till.call("POST", "sales").idempotencyKey(body.text("order"));
-        return till.calls.http.send(
-                call.body(body).waitFor(hold),
-                (json, repeated) ->
-                        new ShopSale(json.with("state", json.text("state")).with("repeated", repeated)));
+        return OrderKey.of(body.text("order"))
+                .send(() -> till.calls.http.send(call.body(body).waitFor(hold), TillOrder::accepted));
+    }
+
+    /** A replica of the previous release answers with the old sale, where this release refuses. */
+    private static ShopSale accepted(JsonObject json, boolean repeated) {
+        ShopSale sale = new ShopSale(json.with("state", json.text("state")).with("repeated", repeated));
+        if (sale.isOfEarlierDay() && !sale.hasFailed()) {
+            throw new RefusalException(
+                    409,
+                    JsonObject.EMPTY
+                            .with("code", "order-of-earlier-day")
+                            .with("detail", "order " + sale.order() + " is a sale of an earlier day")
+                            .with("outcome", "key-used"));
+        }
+        return sale;
     }
 
     private TillOrder with(String field, Quantity quantity) {

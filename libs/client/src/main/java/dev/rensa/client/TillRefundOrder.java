@@ -3,8 +3,11 @@ package dev.rensa.client;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import com.google.errorprone.annotations.CheckReturnValue;
 import dev.rensa.client.amount.Quantity;
+import dev.rensa.client.error.RefusalException;
+import dev.rensa.client.error.RefusalReason;
 import dev.rensa.client.error.SaleFailedException;
 import dev.rensa.client.error.SaleNotFinalException;
+import dev.rensa.client.error.UnknownOutcomeException;
 import dev.rensa.client.http.HttpCall;
 import dev.rensa.client.http.RetryPauses;
 import dev.rensa.client.json.JsonObject;
@@ -86,19 +89,25 @@ public final class TillRefundOrder {
                 : JsonObject.EMPTY.with("quantity", part.value().toPlainString());
         HttpCall call =
                 till.call("POST", "sales", order, "refunds").idempotencyKey(key).body(body);
-        // A refusal of the look-up would say nothing about an earlier attempt, which has passed it.
-        if (part != null && !till.calls.http.isUnanswered(call)) {
+        if (part != null) {
             requireAssetOfSale(part);
         }
-        return till.calls.http.send(
-                call.waitFor(hold),
-                (json, repeated) -> new ShopRefund(
-                        json.with("refund", json.object("refund")).with("repeated", repeated)));
+        return OrderKey.of(key)
+                .send(() -> till.calls.http.send(
+                        call.waitFor(hold),
+                        (json, repeated) -> new ShopRefund(
+                                json.with("refund", json.object("refund")).with("repeated", repeated))));
     }
 
     /** The request has only a number, which the wallet reads in the sale's asset. */
     private void requireAssetOfSale(Quantity quantity) {
-        JsonObject sale = till.get(order, Duration.ZERO).json();
+        JsonObject sale;
+        try {
+            sale = till.get(order, Duration.ZERO).json();
+        } catch (RefusalException refusal) {
+            // Only a missing sale shows that no earlier call has refunded it.
+            throw refusal.reason() == RefusalReason.UNKNOWN_ORDER ? refusal : new UnknownOutcomeException(refusal, key);
+        }
         if (!quantity.asset().equals(sale.text("symbol")) && !quantity.asset().equals(sale.text("asset"))) {
             throw new IllegalArgumentException(
                     "order " + order + " was paid in " + sale.text("symbol") + ", not in " + quantity.asset());

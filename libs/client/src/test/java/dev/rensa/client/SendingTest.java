@@ -28,7 +28,6 @@ import dev.rensa.fixture.WalletAnswer;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.ArrayDeque;
-import java.util.Arrays;
 import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
@@ -131,7 +130,7 @@ class SendingTest {
         assertThatThrownBy(order(impatient)::send)
                 .isInstanceOf(
                         switch (first.meaning()) {
-                            case REFUSED -> RefusalException.class;
+                            case UNPAID, REFUSED -> RefusalException.class;
                             case NOT_NOW -> WalletUnavailableException.class;
                             case UNKNOWN -> UnknownOutcomeException.class;
                         });
@@ -143,7 +142,8 @@ class SendingTest {
         // The long pause ends the library's own repetitions.
         wallet.answers(LOST, answer(second.status(), second.body(), "Retry-After", "3600"));
 
-        assertThatThrownBy(order::send).isInstanceOf(UnknownOutcomeException.class);
+        assertThatThrownBy(order::send)
+                .isInstanceOf(second.endsDoubt() ? RefusalException.class : UnknownOutcomeException.class);
         assertThatThrownBy(order(rensa).idempotencyKey(order.idempotencyKey())::send)
                 .isInstanceOf(
                         second.meaning() == WalletAnswer.Meaning.NOT_NOW
@@ -151,24 +151,27 @@ class SendingTest {
                                 : second.endsDoubt() ? RefusalException.class : UnknownOutcomeException.class);
     }
 
-    @Test
-    void shouldKnowWhichRefusalsFollowTheLookUpOfTheKey() {
-        assertThat(Arrays.stream(RefusalReason.values()).filter(RefusalReason::followsKeyLookup))
-                .containsExactlyInAnyOrderElementsOf(WalletAnswer.AFTER_KEY_LOOKUP.stream()
-                        .map(RefusalReason::of)
-                        .toList());
+    @ParameterizedTest
+    @EnumSource(names = {"KEY_REVOKED", "LOCKED", "LOCKED_AND_UNPAID", "NEW_CODE"})
+    void shouldNeedNoMemoryOfAnEarlierProcess(WalletAnswer refusal) {
+        wallet.answers(answer(refusal.status(), refusal.body()));
+        TillOrder sale = impatient.till().sale("7", "1234").spend(new Quantity(BigDecimal.ONE, "POINT"));
+
+        for (Supplier<?> send : List.<Supplier<?>>of(order(impatient).idempotencyKey("own")::send, sale::send)) {
+            assertThatThrownBy(send::get)
+                    .isInstanceOf(refusal.endsDoubt() ? RefusalException.class : UnknownOutcomeException.class);
+        }
     }
 
     @Test
-    void shouldStayInDoubtWhenAnotherShopUsesTheOrderNumber() {
-        Quantity point = new Quantity(BigDecimal.ONE, "POINT");
-        TillOrder atCafe = impatient.till("cafe").sale("7", "1234").spend(point);
-        TillOrder atBakery = impatient.till("bakery").sale("7", "1234").spend(point);
-        wallet.answers(LOST, problem(422, "insufficient-funds"), problem(423, "locked"));
+    void shouldStayInDoubtAfterAnAcceptedOrder() {
+        wallet.answers(payment("submitted"), problem(401, "credentials-refused"));
+        order.send();
 
-        assertThatThrownBy(atCafe::send).isInstanceOf(UnknownOutcomeException.class);
-        assertThatThrownBy(atBakery::send).isInstanceOf(RefusalException.class);
-        assertThatThrownBy(atCafe::send).isInstanceOf(UnknownOutcomeException.class);
+        assertThatThrownBy(order::send)
+                .isInstanceOfSatisfying(
+                        UnknownOutcomeException.class,
+                        e -> assertThat(e.refusal()).isPresent());
     }
 
     @Test
@@ -208,16 +211,6 @@ class SendingTest {
 
         assertThatThrownBy(order::send).isInstanceOf(ApprovalPendingException.class);
         assertThatThrownBy(order::send).isInstanceOf(UnknownOutcomeException.class);
-    }
-
-    @Test
-    void shouldEndTheDoubtWhenTheWalletHasLookedForTheKey() {
-        PaymentOrder lost = order(impatient);
-        wallet.answers(LOST, problem(422, "insufficient-funds"), problem(423, "locked"));
-
-        assertThatThrownBy(lost::send).isInstanceOf(UnknownOutcomeException.class);
-        assertThatThrownBy(lost::send).isInstanceOf(RefusalException.class);
-        assertThatThrownBy(lost::send).isInstanceOf(RefusalException.class);
     }
 
     @Test

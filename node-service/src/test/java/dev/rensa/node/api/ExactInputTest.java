@@ -123,7 +123,8 @@ class ExactInputTest {
 
     @Test
     void shouldRefuseUnknownParametersOfReadOnlyCalls() {
-        expectProblem(get("/chain?limit=1&_=1767225600000"), 400, "malformed-request").body("detail", containsString("`limit`"));
+        expectProblem(get("/chain?limit=1&_=1767225600000"), 400, "malformed-request")
+                .body("detail", containsString("`limit`"));
     }
 
     @ParameterizedTest

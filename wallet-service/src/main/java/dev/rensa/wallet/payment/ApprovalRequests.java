@@ -1,6 +1,8 @@
 package dev.rensa.wallet.payment;
 
+import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.service.http.ProblemException;
+import dev.rensa.wallet.key.WalletId;
 import dev.rensa.wallet.policy.Approval;
 import dev.rensa.wallet.policy.ApprovalOperations;
 import dev.rensa.wallet.policy.ApprovalStore;
@@ -32,10 +34,14 @@ final class ApprovalRequests {
 
     /** Returns the approval created by an earlier request with this idempotency key, if any. */
     Optional<Approval> findEarlier(TransferRequest request) {
-        Optional<Approval> earlier = Optional.ofNullable(request.idempotencyKey())
-                .flatMap(key -> approvals.findByIdempotencyKey(
-                        request.network().toHex(), request.from().wallet().value(), key));
-        if (earlier.isPresent() && !earlier.get().requestHash().equals(request.requestHash())) {
+        return Optional.ofNullable(request.idempotencyKey())
+                .flatMap(key -> findEarlier(request.network(), request.from().wallet(), key, request::requestHash));
+    }
+
+    /** The same for a request whose hash is asked only if the key is known. */
+    Optional<Approval> findEarlier(BlockHash network, WalletId wallet, String key, Supplier<String> hash) {
+        Optional<Approval> earlier = approvals.findByIdempotencyKey(network.toHex(), wallet.value(), key);
+        if (earlier.isPresent() && !earlier.get().requestHash().equals(hash.get())) {
             throw new ProblemException(
                     WalletProblem.IDEMPOTENCY_KEY_REUSED,
                     "this Idempotency-Key was used for another request, which made approval "

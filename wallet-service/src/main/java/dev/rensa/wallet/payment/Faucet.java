@@ -89,8 +89,9 @@ public final class Faucet {
     private void take(String client, PublicKey recipient, Amount amount) {
         if (maximum.isLessThan(amount)) {
             throw new ProblemException(WalletProblem.FAUCET_LIMIT
-                    .problem("the limit per request is " + maximum + " (rensa.wallet.faucet.max-amount), but " + amount
-                            + " was requested")
+                    .problem("the limit per request is " + Amount.inWords(maximum.mon())
+                            + " (rensa.wallet.faucet.max-amount), but the request is for "
+                            + Amount.inWords(amount.mon()))
                     .withLimit(amount.mon(), maximum.mon()));
         }
         if (!clients.take(client, 1)) {
@@ -102,8 +103,8 @@ public final class Faucet {
         if (!recipients.take(recipient.toHex(), amount.mon())) {
             clients.giveBack(client, 1);
             throw new ProblemException(WalletProblem.FAUCET_RECIPIENT_LIMIT
-                    .problem("this recipient would get more than " + recipients.limit()
-                            + " mon within a day (rensa.wallet.faucet.recipient-per-day): ask for less, or later")
+                    .problem("this recipient would get more than " + Amount.inWords(recipients.limit())
+                            + " within a day (rensa.wallet.faucet.recipient-per-day): ask for less, or later")
                     .withLimit(amount.mon(), recipients.limit()));
         }
     }

@@ -75,12 +75,20 @@ public final class HoldOrders {
 
     public PreparedTransfer prepare(
             Account from, HoldOperation operation, @Nullable Amount fee, @Nullable String key, String actor) {
+        return preparer.transfer(from, draft(operation, fee), key, actor);
+    }
+
+    /** The hash that {@link #prepare} gives the request. */
+    public String hash(Account from, HoldOperation operation, @Nullable Amount fee) {
+        return RequestHashes.of(from.index(), draft(operation, fee));
+    }
+
+    private AssetDraft draft(HoldOperation operation, @Nullable Amount fee) {
         Map<AssetId, AssetDefinition> definitions =
                 operation.assets().stream().collect(Collectors.toMap(Function.identity(), assets::definition));
         // A stranger may have written the memo.
         String memo = ReceivedPayment.storable(operation.memo());
-        AssetDraft draft = new AssetDraft(List.of(operation), definitions, Map.of(), memo, fee, null);
-        return preparer.transfer(from, draft, key, actor);
+        return new AssetDraft(List.of(operation), definitions, Map.of(), memo, fee, null);
     }
 
     /**
@@ -88,15 +96,18 @@ public final class HoldOrders {
      * hold, and its repetition must still get the first answer. So the terms are looked up in this order:
      *
      * <ol>
-     *   <li>at a node, while the hold is open,
      *   <li>in the transfer or the approval with the key,
+     *   <li>at a node, while the hold is open,
+     *   <li>with the key again, because a concurrent attempt may just have ended the hold,
      *   <li>in the transactions that the database has lost.
      * </ol>
      *
      * @throws ProblemException {@code unknown-hold}, if this request has not ended the hold and cannot end it
      */
     public HoldTerms termsFor(Account from, Hash id, @Nullable String key) {
-        return holds.find(id)
+        return Optional.ofNullable(key)
+                .flatMap(it -> stored(from, id, it))
+                .or(() -> holds.find(id))
                 .or(() -> key == null ? Optional.empty() : stored(from, id, key).or(() -> forgotten(from, id, key)))
                 .or(() -> atCurrentNode(id))
                 .orElseThrow(() -> new ProblemException(

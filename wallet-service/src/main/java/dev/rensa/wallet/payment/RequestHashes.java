@@ -23,13 +23,13 @@ import org.jspecify.annotations.Nullable;
  * left out counts as left out, not as its present default. Databases contain these hashes, so a request must always
  * keep its hash: a new field may enter it only when it is given.
  */
-final class RequestHashes {
+public final class RequestHashes {
 
     private static final String LEFT_OUT = "-";
 
     private RequestHashes() {}
 
-    static String of(int account, CoinDraft draft) {
+    public static String of(int account, CoinDraft draft) {
         String text = String.join(
                 "|",
                 Integer.toString(account),
@@ -42,13 +42,13 @@ final class RequestHashes {
         return HexFormat.of().formatHex(Sha256.hash(bytes(text)));
     }
 
-    static String ofCoinPayout(int account, List<CoinDraft> lines) {
+    public static String ofCoinPayout(int account, List<CoinDraft> lines) {
         MessageDigest digest = Sha256.newDigest();
         lines.forEach(line -> digest.update(bytes(of(account, line) + "\n")));
         return HexFormat.of().formatHex(digest.digest());
     }
 
-    static String of(int account, AssetDraft draft) {
+    public static String of(int account, AssetDraft draft) {
         String fields = String.join(
                 "|",
                 Integer.toString(account),
@@ -58,7 +58,7 @@ final class RequestHashes {
         return of(draft.operations(), draft.validities(), fields);
     }
 
-    static String ofAssetPayout(int account, List<AssetOperation> lines) {
+    public static String ofAssetPayout(int account, List<AssetOperation> lines) {
         return of(lines, Map.of(), Integer.toString(account));
     }
 

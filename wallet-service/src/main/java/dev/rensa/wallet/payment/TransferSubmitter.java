@@ -11,6 +11,7 @@ import dev.rensa.wallet.transfer.Acceptance;
 import dev.rensa.wallet.transfer.Order;
 import dev.rensa.wallet.transfer.TransferRequest;
 import dev.rensa.wallet.transfer.TransferStore;
+import dev.rensa.wallet.transfer.writer.IdempotencyKeys;
 import dev.rensa.wallet.transfer.writer.PaidRequests;
 import dev.rensa.wallet.transfer.writer.TransferWriter;
 import jakarta.inject.Singleton;
@@ -92,6 +93,21 @@ public final class TransferSubmitter {
     /** Accepts a transfer that pays nothing new, so that no policy applies. */
     public Acceptance acceptWithoutPolicy(PreparedTransfer transfer) {
         return accept(transfer, Optional.empty());
+    }
+
+    /**
+     * What an earlier request with this key has become, from the database alone. Another request with it is refused.
+     *
+     * @param hash of the present request; asked only if the key is known
+     */
+    public Optional<Result> earlier(BlockHash network, WalletId wallet, String key, Supplier<String> hash) {
+        return approvals
+                .findEarlier(network, wallet, key, hash)
+                .<Result>map(Result.NeedsApproval::new)
+                .or(() -> transfers.findByIdempotencyKeys(network, wallet, List.of(key)).stream()
+                        .findFirst()
+                        .map(found -> IdempotencyKeys.requireSame(found, hash.get()))
+                        .map(same -> new Result.Accepted(new Acceptance(same, true))));
     }
 
     /** Whether this idempotency key was accepted before. A repeated request skips the policy. */

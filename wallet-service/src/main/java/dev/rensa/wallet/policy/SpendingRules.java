@@ -47,8 +47,8 @@ public final class SpendingRules {
         }
         Long most = policy.maxTransfer();
         if (most != null && payment.cost() > most) {
-            String detail = "amount and fee of " + payment.cost() + " mon are more than this wallet's limit of " + most
-                    + " mon for one transfer";
+            String detail = "amount and fee of " + Amount.inWords(payment.cost())
+                    + " are more than this wallet's limit of " + Amount.inWords(most) + " for one transfer";
             throw new ProblemException(
                     WalletProblem.TRANSFER_LIMIT.problem(detail).withLimit(payment.cost(), most));
         }
@@ -201,8 +201,9 @@ public final class SpendingRules {
                     "the same request is still in progress with a lower " + (asset == null ? "fee" : "amount")
                             + ": try again in a moment");
         }
-        String amount = asset == null ? "amount and fee of " + claim.amount() + " mon" : asset.format(claim.amount());
-        String limit = asset == null ? claim.maxDay() + " mon" : asset.format(claim.maxDay());
+        String amount =
+                asset == null ? "amount and fee of " + Amount.inWords(claim.amount()) : asset.format(claim.amount());
+        String limit = asset == null ? Amount.inWords(claim.maxDay()) : asset.format(claim.maxDay());
         Problem problem = WalletProblem.DAY_LIMIT.problem(amount + " exceed the rest of this wallet's limit of " + limit
                 + " within 24 hours: wait, or ask an administrator to change the policy");
         return new ProblemException(asset == null ? problem.withLimit(claim.amount(), claim.maxDay()) : problem);

@@ -9,12 +9,14 @@ import dev.rensa.wallet.policy.ApprovalOperations;
 import dev.rensa.wallet.policy.ApprovalStore;
 import dev.rensa.wallet.store.limit.SpentSums;
 import dev.rensa.wallet.store.record.AssetColumns;
+import dev.rensa.wallet.transfer.Attempt;
 import jakarta.inject.Singleton;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Approvals in a table. */
@@ -49,6 +51,8 @@ public final class JdbcApprovalStore implements ApprovalStore {
     @Override
     public boolean add(Approval approval, long sinceMillis) {
         return database.writeAndGet(sql -> {
+            JdbcRefusalStore.requireUnrefused(
+                    sql, database, Stream.ofNullable(Attempt.current()).toList());
             // Locking the policy makes concurrent requests count one after the other.
             SpentSums.lock(sql, approval.wallet());
             if (sql.number(COUNT_WAITING, approval.wallet(), Approval.WAITING, sinceMillis) >= Approval.MAX_WAITING) {

@@ -92,6 +92,7 @@ public final class JdbcArchive implements Archive {
             "wallet_word",
             "replica",
             "lane",
+            "refusal",
             "forwarded_change",
             "flyway_schema_history",
             "book_progress",

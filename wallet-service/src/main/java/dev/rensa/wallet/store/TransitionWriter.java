@@ -12,6 +12,7 @@ import dev.rensa.wallet.transfer.RequestTakenException;
 import dev.rensa.wallet.transfer.Transition;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Objects;
 
 /** Writes the steps of transfers with everything that belongs to them, in the caller's transaction. */
 final class TransitionWriter {
@@ -25,6 +26,14 @@ final class TransitionWriter {
 
     /** Everything except the events. */
     static void writeRows(Sql sql, WalletDatabase database, List<Transition> transitions) throws SQLException {
+        JdbcRefusalStore.requireUnrefused(
+                sql,
+                database,
+                transitions.stream()
+                        .map(Transition::attempt)
+                        .filter(Objects::nonNull)
+                        .distinct()
+                        .toList());
         List<TransferChange> changes = TransferChange.of(transitions);
         // Existing transfers are written first, because one may release a nonce that a new transfer uses.
         new TransferUpdates(sql, database.dialect(), database.listener())

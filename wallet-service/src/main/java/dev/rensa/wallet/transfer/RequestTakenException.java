@@ -2,7 +2,7 @@ package dev.rensa.wallet.transfer;
 
 import java.io.Serial;
 
-/** Another replica wrote a request of the same idempotency key first, or an approval was refused: nothing was written. */
+/** Another attempt of the request was accepted or refused first, or an approval was refused: nothing was written. */
 public final class RequestTakenException extends RuntimeException {
 
     @Serial
@@ -11,6 +11,15 @@ public final class RequestTakenException extends RuntimeException {
     /** An approval was refused, or became a transfer, at the same moment. */
     public RequestTakenException() {
         super("another request decided this approval at the same time: try again");
+    }
+
+    private RequestTakenException(String message) {
+        super(message);
+    }
+
+    /** A later attempt of the request was told that nothing is paid. */
+    public static RequestTakenException byRefusal() {
+        return new RequestTakenException("another attempt of this request was refused meanwhile: try again");
     }
 
     public RequestTakenException(Throwable cause) {

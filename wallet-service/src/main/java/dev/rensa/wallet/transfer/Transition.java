@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param keepsTransaction whether nonce and transaction are known to be the same as before the step
  * @param recognises whether the transaction was stored as forgotten until this step
  * @param companion what the request stores together with this step
+ * @param attempt the attempt of a client that this step accepts
  */
 public record Transition(
         Transfer after,
@@ -22,7 +23,8 @@ public record Transition(
         @Nullable String approval,
         boolean keepsTransaction,
         boolean recognises,
-        @Nullable Companion companion) {
+        @Nullable Companion companion,
+        @Nullable Attempt attempt) {
 
     /** The wallet itself: its writer, its tracker, or what it saw of nodes and chain. */
     public static final String WALLET = "wallet";
@@ -33,7 +35,21 @@ public record Transition(
     /** The first step of a transfer that a client has requested. */
     public static Transition accepted(Transfer transfer, TransferRequest request) {
         return new Transition(
-                transfer, request.actor(), "accepted", null, request.approval(), false, false, request.companion());
+                transfer,
+                request.actor(),
+                "accepted",
+                null,
+                request.approval(),
+                false,
+                false,
+                request.companion(),
+                null);
+    }
+
+    /** The same step as the acceptance of an attempt. */
+    public Transition accepting(@Nullable Attempt accepted) {
+        return new Transition(
+                after, actor, cause, superseded, approval, keepsTransaction, recognises, companion, accepted);
     }
 
     /** Creates a step without a companion. */
@@ -45,7 +61,7 @@ public record Transition(
             @Nullable String approval,
             boolean keepsTransaction,
             boolean recognises) {
-        this(after, actor, cause, superseded, approval, keepsTransaction, recognises, null);
+        this(after, actor, cause, superseded, approval, keepsTransaction, recognises, null, null);
     }
 
     /** Creates a step that may change every column. */

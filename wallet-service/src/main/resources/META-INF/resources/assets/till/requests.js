@@ -3,7 +3,6 @@
 // A request is stored in the browser before it is sent, and stays there until the cashier has seen its end. It has its
 // own order number or idempotency key, so sending it again never pays again.
 import { call, freshName, post } from "../wallet/api.js";
-import { endsRequest, refusesContent } from "../wallet/certainty.js";
 import { keep, kept } from "./storage.js";
 
 const WAIT = { Prefer: "wait=10" };
@@ -97,7 +96,7 @@ async function cancel(request) {
     if (failure.code === "sale-failed") {
       return { state: "cancelled" };
     }
-    const mayPass = !refusesContent(failure) || failure.code === "sale-pending";
+    const mayPass = !failure.outcome || ["locked", "sale-pending"].includes(failure.code);
     return { state: mayPass ? "cancelling" : "refused", failure };
   }
 }
@@ -139,7 +138,8 @@ async function send(request, inDoubt) {
     await keep(Object.assign(request, { refundId: refund.id }));
     return stepOf(sale, refund);
   } catch (failure) {
-    if (!endsRequest(failure, inDoubt)) {
+    // The refusal of a repetition says nothing about the first attempt, unless it has an outcome.
+    if (!failure.outcome && (inDoubt || failure.unsure !== false)) {
       throw failure;
     }
     return { state: "refused", failure };

@@ -34,12 +34,15 @@ export class Problem extends Error {
     super(document.cause ?? document.detail ?? document.title ?? `HTTP ${status}`);
     this.status = status;
     this.code = document.code ?? "";
+    /** `unpaid` or `key-used` if the wallet knows what became of all attempts of the request. */
+    this.outcome = document.outcome;
     this.document = document;
   }
 
   /** Whether what was asked for may have happened all the same: a proxy on the way says no without knowing. */
   get unsure() {
-    return this.status >= 500 || this.status === 408 || this.code === "";
+    // The status of a standstill is 503, but the wallet has stored nothing.
+    return (this.status >= 500 && this.code !== "standstill") || this.status === 408 || this.code === "";
   }
 }
 

@@ -1,23 +1,25 @@
-// Sends a request that moves value exactly once. The tab keeps a form's idempotency key until the wallet has accepted a
-// request with it, so that neither a reload nor a refused retry can pay twice.
+// Sends a request that moves value exactly once. The browser keeps the request with its idempotency key until its outcome
+// is known, so that neither a reload, nor another tab, nor a refused retry can pay twice.
 //
-// 1. The answer is lost. The view offers a retry instead of its form.
-// 2. The retry is refused, for example by a locked vault. That says nothing about the first attempt, so the view stays.
-// 3. If the wallet refuses the request itself, the person may change it. The changed request has the same key, so the
-//    wallet accepts at most one of the two.
+// 1. The answer is lost. The view offers a retry instead of its form, in every tab.
+// 2. The retry is refused, and the wallet says that nothing was paid. The form returns.
+// 3. A refusal without an outcome, as for a revoked API key, says nothing about the first attempt. The person may retry,
+//    or change the request. The changed request has the same key, so the wallet accepts at most one of the two.
 import { isSignedIn } from "../session.js";
 import { identityOf } from "./actor.js";
 import { explain, freshName, NoAnswer } from "./api.js";
-import { endsRequest, isTaken, refusesContent } from "./certainty.js";
+import { transact } from "./database.js";
 import { announce, once, say, setText, timeText } from "./dom.js";
 import { status } from "./network.js";
 
-/** Several people may sign in to one tab. Each of them finds only their own requests and keys. */
+const DATABASE = "rensa.wallet";
+
+/** Several people may sign in to one browser. Each of them finds only their own requests and keys. */
 function own(place) {
   return isSignedIn ? `${identityOf(status().caller)} ${place}` : place;
 }
 
-/** The idempotency key of a form or a button. It stays the same, also across a reload, until `dropKey`. */
+/** The idempotency key of a button. It stays the same, also across a reload, until `dropKey`. */
 export function keyOf(place) {
   const key = sessionStorage.getItem(own(`${place}.key`)) ?? freshName();
   sessionStorage.setItem(own(`${place}.key`), key);
@@ -32,69 +34,102 @@ export function dropKey(place) {
  * Returns the function that sends a request.
  *
  * @param parts of a view with `form`, `error` and the notice `unfinished`
- * @param place where the tab keeps the request
+ * @param place where the browser keeps the request
  * @param steps `send(request, headers)` calls the API, `describe(request)` fills the notice, and `done(answer)` leads on
  */
 export function deliveryOf(parts, place, { send, describe, done }) {
-  const item = own(place);
-  const kept = () => JSON.parse(sessionStorage.getItem(item));
-  const keep = (request) => (request ? sessionStorage.setItem(item, JSON.stringify(request)) : sessionStorage.removeItem(item));
+  const id = own(place);
+  /** The unfinished request that this view shows. */
+  let shown;
+  let key = freshName();
+  const keep = async (request) => {
+    await transact(DATABASE, (store) => (request ? store.put({ id, request }) : store.delete(id)));
+    shown = request;
+  };
+  const load = async () => {
+    // A tab that was open during the upgrade from 0.8 has its request in the session storage.
+    if (sessionStorage.getItem(id)) {
+      await keep(JSON.parse(sessionStorage.getItem(id)));
+      sessionStorage.removeItem(id);
+    }
+    return (await transact(DATABASE, (store) => store.get(id)))?.request;
+  };
   const showUnfinished = () => {
-    parts.unfinished.hidden = !kept();
-    parts.form.hidden = Boolean(kept());
+    parts.unfinished.hidden = !shown;
+    parts.form.hidden = Boolean(shown);
     parts.changeRequest.hidden = true;
-    if (kept()) {
-      describe(kept());
+    if (shown) {
+      describe(shown);
     }
   };
-  const finish = () => {
-    keep(null);
-    dropKey(place);
+  /** Another tab may have begun a new request meanwhile. One that cannot be deleted is only offered again. */
+  const forget = async (request) => {
+    await load()
+      .then((kept) => kept?.name === request.name && keep(undefined))
+      .catch(() => {});
+    shown = undefined;
   };
-  const fail = (failure, earlier) => {
-    if (isTaken(failure)) {
-      finish();
-      showUnfinished();
+  const fail = async (failure, request, isRepetition) => {
+    if (failure.outcome || (failure.unsure === false && !isRepetition)) {
+      await forget(request);
+    }
+    showUnfinished();
+    if (failure.outcome === "key-used") {
+      key = freshName();
       parts.error.hidden = false;
       setText(parts.error, say("earlierAccepted"));
       return;
     }
-    if (endsRequest(failure, false)) {
-      // Only this attempt has ended. An earlier one stays unfinished.
-      keep(earlier);
-    }
-    showUnfinished();
-    parts.changeRequest.hidden = !refusesContent(failure);
-    explain(kept() ? parts.unfinishedError : parts.error, failure);
+    parts.changeRequest.hidden = failure.unsure !== false;
+    explain(shown ? parts.unfinishedError : parts.error, failure);
   };
+
   let sending = false;
-  const deliver = async (request) => {
+  const deliver = async (content) => {
     if (sending) {
       return;
     }
     sending = true;
-    const earlier = kept();
+    const isRepetition = Boolean(shown);
+    key = shown?.name ?? key;
+    const request = { ...content, name: key };
     try {
-      keep(request);
-      const answer = await send(request, { "Idempotency-Key": request.name });
+      const kept = await load();
+      if (kept && kept.name !== shown?.name) {
+        // The person must see another tab's request first, because it may be the same payment.
+        shown = kept;
+        showUnfinished();
+        return;
+      }
+      await keep(request);
+      const answer = await send(request, { "Idempotency-Key": key });
       if (!answer?.id) {
         throw new NoAnswer("the answer is not the wallet's");
       }
-      finish();
+      await forget(request);
+      key = freshName();
       done(answer);
     } catch (failure) {
-      fail(failure, earlier);
+      await fail(failure, request, isRepetition);
     } finally {
       sending = false;
     }
   };
-  parts.askAgain.addEventListener("click", () => once(parts.askAgain, () => deliver(kept())));
+
+  parts.askAgain.addEventListener("click", () => once(parts.askAgain, () => deliver(shown)));
   parts.changeRequest.addEventListener("click", () => {
     parts.changeRequest.hidden = true;
     parts.form.hidden = false;
   });
   showUnfinished();
-  return (request) => deliver({ ...request, name: kept()?.name ?? keyOf(place) });
+  load().then(
+    (kept) => {
+      shown = kept;
+      showUnfinished();
+    },
+    (failure) => explain(parts.error, failure),
+  );
+  return deliver;
 }
 
 /** The words for an answer to a request that the wallet had accepted before; undefined for a new one. */

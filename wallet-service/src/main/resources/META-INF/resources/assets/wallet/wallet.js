@@ -15,6 +15,8 @@ import { hasHolds, status, symbol } from "./network.js";
 import { showState } from "./states.js";
 import { hasOnlyAssets, kindOf, showBalance } from "./wallets.js";
 
+const MAX_COUNTED_ACCOUNTS = 10;
+
 export async function walletView(id) {
   const path = `/wallets/${encodeURIComponent(id)}`;
   const parts = copy("view-wallet");
@@ -23,10 +25,11 @@ export async function walletView(id) {
   offerAssets(parts, holdings.assets, assets);
   showWallet(parts, wallet, holdings, assets);
   const history = historyOf(parts, path);
-  await history.refresh();
+  await Promise.all([history.refresh(), countOffers(parts, path, wallet)]);
   const refresh = async () => {
     const [[now, held, page]] = await Promise.all([load(), history.refresh()]);
     showWallet(parts, now, held, page.assets);
+    await countOffers(parts, path, now);
   };
   for (const page of ["send", "receive", "payouts", "holds", "cards", "settings", "statement"]) {
     parts[page].href = `#${path}/${page}`;
@@ -37,6 +40,15 @@ export async function walletView(id) {
   setShort(parts.address, wallet.address);
   linkToExplorer(parts.explorer, `/address/${wallet.address}`, [wallet.address]);
   return { root: parts.root, refresh, poll: history.poll };
+}
+
+/** Counts the first page of each account's incoming holds. A failure leaves the count out. */
+async function countOffers(parts, path, { accounts }) {
+  const counted = hasHolds() ? accounts.slice(0, MAX_COUNTED_ACCOUNTS) : [];
+  const pages = await Promise.all(counted.map(({ index }) => get(`${path}/holds?direction=incoming&account=${index}`))).catch(() => []);
+  const count = pages.flatMap(({ holds, timeMillis }) => holds.filter((hold) => hold.price && hold.deadlineMillis >= timeMillis)).length;
+  const hasMore = accounts.length > counted.length || pages.some(({ next }) => next);
+  setOptional(parts.offers, count > 0 && say("offersWaiting", `${count}${hasMore ? "+" : ""}`));
 }
 
 function offerAssets(parts, holdings, assets) {

@@ -68,6 +68,7 @@ class ExactRequestsApiTest {
         "/wallets/{id}/transfers?limit=x, `limit` must be a whole number from",
         "/wallets/{id}/payouts?limit=%20, `limit` is empty",
         "/wallets/{id}/received?account=, `account` is empty",
+        "/received?before=zz, `before` must be `next`",
         "/events?types=, `types` is empty"
     })
     void shouldNameAParameterThatItCannotRead(String path, String problem) {

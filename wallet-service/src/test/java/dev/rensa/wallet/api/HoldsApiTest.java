@@ -75,6 +75,12 @@ class HoldsApiTest {
         refused(post(cafe, "/" + id + "/release", "k", ""), 422, "hold-not-late");
         refused(post(cafe, "/" + id + "/take", "k", ""), 422, "not-payee");
         refused(post(hotel, "/" + id + "/take", "k", "'coins':'3.1'"), 422, "more-than-held");
+        post(hotel, "/" + id + "/take", "k", "'coins':'3.1'").body("detail", equalTo("the hold has only 3 coins"));
+        refused(post(hotel, "/" + id + "/take", "k", "'coins':null"), 400, "malformed-request");
+        assertThat(get("/wallets/" + cafe + "/holds?asset=all").getList("holds.id"))
+                .containsExactly(id);
+        assertThat(get("/wallets/" + hotel + "/received?asset=coins").getList("received"))
+                .isEmpty();
         refused(post(hotel, "/" + id + "/take", "k", "'quantity':'1'"), 400, "malformed-request");
 
         JsonPath take = finish(post(hotel, "/" + id + "/take", "k", "'coins':'2.4'"));
@@ -117,6 +123,10 @@ class HoldsApiTest {
         List<String> before = transfersOf(cafe);
         Map<String, String> codes = Map.ofEntries(
                 Map.entry("'coins':'1'", "malformed-request"),
+                Map.entry("'coins':'2','seconds':60,'price':{'coins':'500'}", "invalid-hold"),
+                Map.entry(
+                        asset + "'amount':1,'seconds':60,'price':{" + asset + "'amount':9,'lastDay':'never'}",
+                        "invalid-hold"),
                 Map.entry("'coins':'1','seconds':0", "deadline-passed"),
                 Map.entry("'coins':'1','deadlineMillis':" + chain.timeMillis() / 1_000, "deadline-passed"),
                 Map.entry("'coins':'1','deadlineMillis':" + (chain.timeMillis() - 1), "deadline-passed"),

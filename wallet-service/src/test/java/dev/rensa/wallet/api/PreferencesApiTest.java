@@ -1,6 +1,5 @@
 package dev.rensa.wallet.api;
 
-import java.util.List;
 import static io.restassured.RestAssured.given;
 import static io.restassured.RestAssured.when;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -18,6 +17,7 @@ import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.http.ContentType;
 import io.restassured.response.Response;
 import io.restassured.response.ValidatableResponse;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -90,7 +90,9 @@ class PreferencesApiTest {
         String sale = "{\"order\":\"7\",\"card\":\"1\",\"asset\":\"NONE\",\"amount\":1}";
 
         for (String path : List.of("/wallets", "/wallets/faucet/accounts", "/wallets/faucet/cards", "/keys")) {
-            keyed("k", "wait=1", "{}", path).statusCode(400).body("detail", containsString("takes no `Idempotency-Key`"));
+            keyed("k", "wait=1", "{}", path)
+                    .statusCode(400)
+                    .body("detail", containsString("takes no `Idempotency-Key`"));
         }
         keyed("k", "wait=1", sale, "/sales").statusCode(400).body("detail", containsString("`order`"));
         keyed("7", "wait=1", sale, "/sales?shop=none").body("code", equalTo("unknown-wallet"));

@@ -97,6 +97,7 @@ class TillApiTest {
         replacesALostCard();
         servesAnAdministratorsCustomerOnlyWithPermission();
         admitsNewMembers();
+        revokesTheCardsOfAnErasedCustomer();
     }
 
     private void enrols() {
@@ -196,6 +197,7 @@ class TillApiTest {
 
     private void refusesBadSales() {
         refused(post(till, "/sales", sale("'quantity':'501'")), 422, "insufficient-funds");
+        post(till, "/sales", sale("'quantity':'501'")).body("outcome", equalTo("unpaid"));
         refused(post(till, "/sales", sale("'earnQuantity':'21'")), 422, "till-limit");
         refused(post(till, "/sales", sale("'quantity':'0'")), 400, "amount-not-positive");
         refused(post(till, "/sales", sale("'quantity':'-1','earnAmount':1")), 400, "malformed-request");
@@ -246,6 +248,11 @@ class TillApiTest {
                 .body("state", equalTo("final"), "earnState", equalTo("final"), "repeated", equalTo(false));
         post(till, "/sales", sale).header("Idempotency-Replayed", "true").body("repeated", equalTo(true));
         refused(post(till, "/sales/4712/refunds", "{'quantity':'1'}"), 400, "malformed-request");
+        post(till, "/sales/4712/refunds", "{'quantity':null}").statusCode(400).body("outcome", equalTo("unpaid"));
+        post(till, "/sales", sale("'quantity':'1'"))
+                .body("code", equalTo("order-taken"), "outcome", equalTo("key-used"));
+        post(till, "/sales", sale("'quantity':'0'")).statusCode(400).body("outcome", nullValue());
+        refusesTheOrderNumberOnALaterDay(sale);
         awaited(till, "/sales/4712/refunds", "{}")
                 .body("refund.state", equalTo("final"), "sale.undone", equalTo(true))
                 .body("refund.takenBack.quantity", equalTo("5"));
@@ -272,6 +279,22 @@ class TillApiTest {
                     .body("sales.till", contains("till 1"), "totals.spent.amount", equalTo(1200))
                     .body("totals.net.amount", equalTo(0));
         }
+    }
+
+    private void refusesTheOrderNumberOnALaterDay(String sale) {
+        database.update("UPDATE sale SET day = day - 2");
+        post(till, "/sales", sale)
+                .statusCode(409)
+                .body("code", equalTo("order-of-earlier-day"), "outcome", equalTo("key-used"));
+        database.update("UPDATE sale SET day = day + 2");
+    }
+
+    private void revokesTheCardsOfAnErasedCustomer() {
+        String code = as(ADMIN).post(cards).path("code");
+
+        as(ADMIN).delete(cards.replace("/cards", "/name")).then().statusCode(200);
+
+        refused(post(till, "/sales", "{'order':'late','card':'" + code + "','amount':1}"), 410, "card-revoked");
     }
 
     private void provesAndSettlesTheSale() {

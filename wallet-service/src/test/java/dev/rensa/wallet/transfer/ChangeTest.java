@@ -115,7 +115,7 @@ class ChangeTest {
                         .replacements()
                         .raiseFee(bench.current(second), Amount.ofMon(71), bench.account(small.key()), "alice")))
                 .isInstanceOf(TransferRefusedException.class)
-                .hasMessageContaining("10 mon are reserved");
+                .hasMessageContaining("reserve 0.0000001 coins");
         WriterReplies.await(bench.engine()
                 .replacements()
                 .raiseFee(bench.current(second), Amount.ofMon(70), bench.account(small.key()), "alice"));

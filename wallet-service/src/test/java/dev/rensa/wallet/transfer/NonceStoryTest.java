@@ -128,7 +128,7 @@ class NonceStoryTest {
         CompletableFuture<Acceptance> tooMuch = bench.pay(poor, RECIPIENT, 41, "b");
         Transfer exact = bench.pay(poor, RECIPIENT, 40, "c").join().transfer();
 
-        assertThatThrownBy(tooMuch::join).hasMessageContaining("60 mon are reserved");
+        assertThatThrownBy(tooMuch::join).hasMessageContaining("reserve 0.0000006 coins");
         bench.runUntil(() -> bench.isIn(exact, TransferState.FINAL));
         assertThat(chain.balance(poor.key())).isZero();
     }

@@ -307,7 +307,7 @@ class RestoredLedgerTest {
         List<Order> lines = Collections.nCopies(1_100, TestOrders.coins(cafe.key(), 1));
 
         assertThatThrownBy(() -> WriterReplies.await(wallet.payAll(customer, lines, "wages")))
-                .hasMessageContaining("only 1049 mon available");
+                .hasMessageContaining("only 0.00001049 coins available");
         WriterReplies.await(wallet.payAll(customer, lines.subList(0, 260), "fewer wages"));
         wallet.runUntil(() -> held(Means.COINS) == 1_049 - 260);
     }

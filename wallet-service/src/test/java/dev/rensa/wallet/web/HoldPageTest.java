@@ -192,6 +192,8 @@ class HoldPageTest extends PageTestBase {
         Page page = open("en", ColorScheme.DARK, DESKTOP);
         Locator cards = page.locator(".card.hold");
 
+        page.navigate("/#/wallets/" + inn);
+        assertThat(page.locator("[data-part=offers]")).hasText("(1 to answer)");
         look(page, "/wallets/" + inn + "/holds", "Holds and offers", null);
         assertThat(cards).hasCount(12);
         button(page, "Next").click();

@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.assertj.core.api.Assertions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -106,7 +107,7 @@ class LostAnswerPageTest extends PageTestBase {
         begin();
         for (WalletAnswer first : WalletAnswer.values()) {
             page.navigate("/#/wallets/" + payer + "/send");
-            page.evaluate("sessionStorage.clear()");
+            page.evaluate("new Promise((done) => (indexedDB.deleteDatabase('rensa.wallet').onsuccess = () => done()))");
             page.reload();
             line = answering(first);
 
@@ -120,6 +121,42 @@ class LostAnswerPageTest extends PageTestBase {
                         .isEqualTo(first.meaning() == WalletAnswer.Meaning.UNKNOWN);
             }
         }
+        expectConsoleError("Failed to load resource");
+    }
+
+    @Test
+    void shouldKeepAnUnansweredPaymentAfterItsTabHasClosed() {
+        begin();
+        page.navigate("/#/wallets/" + payer + "/send");
+        Page other = page.context().newPage();
+        other.navigate(page.url());
+        other.locator("#send-recipient").fill(payee);
+        other.getByLabel("Amount").fill("2");
+        line = LostAnswerPageTest::loseAnswer;
+        fillPayment("2");
+        confirm();
+        assertThat(retry()).isVisible();
+        page.close();
+
+        page = other;
+        confirm();
+        assertThat(retry()).isVisible();
+        page.reload();
+        retry().click();
+
+        assertThat(page.locator("#said")).containsText("This request was already accepted on ");
+        Assertions.assertThat(amounts(payer)).containsExactly(200_000_000);
+        expectConsoleError("Failed to load resource");
+    }
+
+    @Test
+    void shouldOfferTheFormAgainWhenTheWalletSaysThatNothingWasPaid() {
+        begin();
+
+        retryAndGet(answering(WalletAnswer.LOCKED_AND_UNPAID));
+
+        assertThat(page.locator("main [data-part=form]")).isVisible();
+        assertThat(retry()).isHidden();
         expectConsoleError("Failed to load resource");
     }
 
@@ -144,13 +181,13 @@ class LostAnswerPageTest extends PageTestBase {
         String approval =
                 "{\"id\":\"a1\",\"walletId\":\"" + payer + "\",\"requestedBy\":\"key:clerk\",\"createdAtMillis\":1,%s}";
 
-        retryAndGet(approval.formatted("\"state\":\"refused\""));
+        retryAndGet(accepted(approval.formatted("\"state\":\"refused\"")));
         assertThat(page.locator("#said")).containsText("refused or withdrawn");
 
-        retryAndGet(null);
+        retryAndGet(Route::resume);
         assertThat(page.locator("h1 .chip")).isVisible();
         String paid = when().get("/wallets/" + payer + "/transfers").path("transfers[0].id");
-        retryAndGet(approval.formatted("\"state\":\"approved\",\"transferId\":\"" + paid + "\""));
+        retryAndGet(accepted(approval.formatted("\"state\":\"approved\",\"transferId\":\"" + paid + "\"")));
         assertThat(page.locator("#said")).containsText("This request was already accepted on ");
         assertThat(page).hasURL(Pattern.compile(paid + "$"));
         expectConsoleError("Failed to load resource");
@@ -203,7 +240,10 @@ class LostAnswerPageTest extends PageTestBase {
         fill.run();
         confirm();
 
-        for (WalletAnswer second : WalletAnswer.values()) {
+        List<WalletAnswer> uncertain = Stream.of(WalletAnswer.values())
+                .filter(each -> !each.endsDoubt())
+                .toList();
+        for (WalletAnswer second : uncertain) {
             assertThat(retry()).isVisible();
             page.reload();
             line = answering(second);
@@ -215,7 +255,7 @@ class LostAnswerPageTest extends PageTestBase {
         retry().click();
 
         assertThat(page.locator("#said")).containsText("This request was already accepted on ");
-        Assertions.assertThat(keys).hasSize(WalletAnswer.values().length + 2).containsOnly(keys.getFirst());
+        Assertions.assertThat(keys).hasSize(uncertain.size() + 2).containsOnly(keys.getFirst());
         Assertions.assertThat(amounts(wallet)).as("payments after %s", view).hasSize(before + 1);
         expectConsoleError("Failed to load resource");
     }
@@ -233,21 +273,23 @@ class LostAnswerPageTest extends PageTestBase {
         confirm();
     }
 
-    /** Loses a request, and answers its retry with this body. Without one, the wallet answers. */
-    private void retryAndGet(String body) {
+    /** Loses a request, and handles its retry in this way. */
+    private void retryAndGet(Consumer<Route> answer) {
         page.navigate("/#/wallets/" + payer + "/send");
         page.reload();
         line = Route::abort;
         fillPayment("1");
         confirm();
         assertThat(retry()).isVisible();
-        line = body == null
-                ? Route::resume
-                : route -> route.fulfill(new Route.FulfillOptions()
-                        .setStatus(202)
-                        .setContentType("application/json")
-                        .setBody(body));
+        line = answer;
         retry().click();
+    }
+
+    private static Consumer<Route> accepted(String body) {
+        return route -> route.fulfill(new Route.FulfillOptions()
+                .setStatus(202)
+                .setContentType("application/json")
+                .setBody(body));
     }
 
     private void fillPayment(String amount) {

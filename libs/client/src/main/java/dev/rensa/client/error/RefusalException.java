@@ -55,6 +55,15 @@ public final class RefusalException extends RensaException {
         return code;
     }
 
+    /**
+     * Whether the wallet has looked for all attempts with this idempotency key or order number. It has then found none,
+     * or an earlier request that {@link #reason()} names. Orders that may be repetitions throw only such refusals.
+     */
+    public boolean isCertain() {
+        String outcome = json().findText("outcome").orElse("");
+        return outcome.equals("unpaid") || outcome.equals("key-used");
+    }
+
     /** What was wrong and what to do, for people. */
     public String detail() {
         return detail;

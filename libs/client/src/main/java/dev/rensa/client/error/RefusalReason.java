@@ -79,6 +79,8 @@ public enum RefusalReason {
     ORDER_UNDONE,
     /** The ledger has this sale, but a restored wallet cannot show it. Do not charge it again. */
     ORDER_PAID,
+    /** A sale of an earlier day has this order number, so no new purchase was paid. */
+    ORDER_OF_EARLIER_DAY,
     /** The shop has no sale with this order number. */
     UNKNOWN_ORDER,
     /** The network's rules do not have this operation yet. */
@@ -95,7 +97,7 @@ public enum RefusalReason {
     SALE_FAILED,
     /** The hold is not open: it was taken, released or never placed. */
     UNKNOWN_HOLD,
-    /** The terms of a hold are impossible, as when payer and payee are the same. */
+    /** The terms of a hold are impossible, as when payer and payee are the same, or both sides of an offer. */
     INVALID_HOLD,
     /** The deadline of a hold has passed. */
     DEADLINE_PASSED,
@@ -121,21 +123,5 @@ public enum RefusalReason {
                 .filter(each -> each.name().equals(name))
                 .findFirst()
                 .orElse(OTHER);
-    }
-
-    /**
-     * Whether the wallet gives this refusal only after it has looked for an earlier request with the same idempotency key
-     * or order number. Other refusals, such as {@link #LOCKED}, say nothing about an earlier request.
-     */
-    public boolean followsKeyLookup() {
-        return switch (this) {
-            case IDEMPOTENCY_KEY_REUSED, ORDER_TAKEN, ORDER_UNDONE, ORDER_PAID, APPROVAL_REFUSED -> true;
-            case TRANSFER_LIMIT, DAY_LIMIT, TILL_LIMIT, RECIPIENT_NOT_ALLOWED, APPROVAL_NEEDED -> true;
-            case INSUFFICIENT_FUNDS, ACCOUNT_FROZEN, NOT_MEMBER, CAP_EXCEEDED, LAST_DAY_PASSED, SYMBOL_TAKEN -> true;
-            case NOT_ISSUER, NOT_TRANSFERABLE, NOT_CONTROLLABLE, CARD_REVOKED -> true;
-            case REFUND_ABOVE_SALE, REFUNDED_ELSEWHERE, SALE_FAILED -> true;
-            case UNKNOWN_HOLD, NOT_PAYEE, HOLD_NOT_LATE, DEADLINE_PASSED, DEADLINE_TOO_FAR, INSUFFICIENT_LOT -> true;
-            default -> false;
-        };
     }
 }

@@ -11,6 +11,7 @@ public final class UnknownOutcomeException extends RensaException {
     private static final long serialVersionUID = 1;
 
     private final @Nullable String idempotencyKey;
+    private final @Nullable RefusalException refusal;
 
     /**
      * Creates one.
@@ -18,6 +19,23 @@ public final class UnknownOutcomeException extends RensaException {
      * @param failure what went wrong last
      */
     public UnknownOutcomeException(String failure, @Nullable String idempotencyKey, @Nullable Throwable cause) {
+        this(failure, idempotencyKey, cause, null);
+    }
+
+    /** Creates one for a refusal that says nothing about earlier calls with the same key. */
+    public UnknownOutcomeException(RefusalException refusal, String idempotencyKey) {
+        this(
+                "this call was refused, which says nothing about earlier ones: " + refusal.getMessage(),
+                idempotencyKey,
+                refusal,
+                refusal);
+    }
+
+    private UnknownOutcomeException(
+            String failure,
+            @Nullable String idempotencyKey,
+            @Nullable Throwable cause,
+            @Nullable RefusalException refusal) {
         super(
                 failure + ". The request may have been accepted: "
                         + (idempotencyKey == null
@@ -25,6 +43,15 @@ public final class UnknownOutcomeException extends RensaException {
                                 : "repeat it with the idempotency key " + idempotencyKey),
                 cause);
         this.idempotencyKey = idempotencyKey;
+        this.refusal = refusal;
+    }
+
+    /**
+     * Present if this call has changed nothing, for example because of a revoked API key. Only an earlier call with the
+     * same idempotency key can then have been accepted.
+     */
+    public Optional<RefusalException> refusal() {
+        return Optional.ofNullable(refusal);
     }
 
     /** The key of the request. Every payment has one; calls such as creating an API key have none. */

@@ -35,6 +35,9 @@ final class FailedAttempt extends Exception {
     /** The pause that the wallet asked for. */
     final Duration retryAfter;
 
+    /** Whether the wallet has also said what became of all earlier attempts. */
+    final boolean coversEarlier;
+
     private final String code;
 
     private FailedAttempt(
@@ -44,7 +47,26 @@ final class FailedAttempt extends Exception {
             boolean uncertain,
             boolean temporary,
             Duration retryAfter) {
+        this(
+                message,
+                cause,
+                code,
+                uncertain,
+                temporary,
+                retryAfter,
+                cause instanceof RefusalException it && it.isCertain());
+    }
+
+    private FailedAttempt(
+            String message,
+            @Nullable Throwable cause,
+            String code,
+            boolean uncertain,
+            boolean temporary,
+            Duration retryAfter,
+            boolean coversEarlier) {
         super(message, cause);
+        this.coversEarlier = coversEarlier;
         this.code = code;
         this.uncertain = uncertain;
         this.temporary = temporary;
@@ -92,7 +114,7 @@ final class FailedAttempt extends Exception {
         String message = String.valueOf(problem.getMessage());
         // A customer waits at the till, and a standstill can last for hours.
         if (code.equals("standstill")) {
-            return new FailedAttempt(message, null, code, false, false, pause);
+            return new FailedAttempt(message, null, code, false, false, pause, problem.isCertain());
         }
         // A proxy can send 408 after it has passed the request on.
         if (status >= 500 || status == 408) {

@@ -33,7 +33,6 @@ public final class WalletConnection implements AutoCloseable {
     private final Duration timeout;
     private final Duration retryTime;
     private final HttpLease http;
-    private final UnansweredKeys unanswered = new UnansweredKeys();
 
     /**
      * Creates one. {@code Rensa.builder} is the usual way.
@@ -161,51 +160,20 @@ public final class WalletConnection implements AutoCloseable {
         http.close();
     }
 
-    /** Whether this client has sent the call before, and does not know its outcome. */
-    public boolean isUnanswered(HttpCall call) {
-        return unanswered.contains(call);
-    }
-
-    /** Remembers that a call has got an answer that leaves its outcome open. */
-    public void keepUnanswered(HttpCall call) {
-        unanswered.add(call);
-    }
-
     private interface Attempt<T> {
         T run() throws FailedAttempt;
     }
 
-    /** Carries an unknown outcome over to later calls with the same idempotency key. */
     private <T> T repeat(HttpCall call, Attempt<T> attempt) {
-        try {
-            T answer = retry(call, attempt);
-            unanswered.remove(call);
-            return answer;
-        } catch (UnknownOutcomeException unknown) {
-            unanswered.add(call);
-            throw unknown;
-        } catch (RefusalException refusal) {
-            if (unanswered.contains(call) && !refusal.reason().followsKeyLookup()) {
-                throw new UnknownOutcomeException(
-                        call + " got no answer earlier, and its repetition was refused: " + refusal.getMessage(),
-                        call.key(),
-                        refusal);
-            }
-            unanswered.remove(call);
-            throw refusal;
-        }
-    }
-
-    private <T> T retry(HttpCall call, Attempt<T> attempt) {
         RetryPauses pauses = null;
-        // The flag stays set after a refused retry (locked vault, revoked key): an earlier attempt may have succeeded.
+        // After a lost answer, only a refusal with an outcome says that the earlier attempt was not accepted.
         boolean outcomeUnknown = false;
         while (true) {
             try {
                 return attempt.run();
             } catch (FailedAttempt failure) {
                 pauses = pauses == null ? new RetryPauses(retryTime) : pauses;
-                outcomeUnknown |= failure.uncertain && !call.onlyReads();
+                outcomeUnknown = !failure.coversEarlier && (outcomeUnknown || (failure.uncertain && !call.onlyReads()));
                 boolean safe = call.repeatable || !failure.uncertain;
                 if (!safe || !failure.temporary || !pauses.pause(failure.retryAfter)) {
                     throw outcomeUnknown

@@ -61,6 +61,7 @@ final class HoldWriter {
                 .with("deadlineMillis", deadline)
                 .with("salt", HexFormat.of().toHexDigits(nonce))
                 .with("memo", memo);
+        requireTwoAssets(terms);
         write("hold", terms);
         return spend(held);
     }
@@ -84,6 +85,7 @@ final class HoldWriter {
     /** Returns the coins that the account pays as the price. */
     Coins accept(String id) {
         JsonObject terms = takeable(id);
+        requireTwoAssets(terms);
         write("take", terms).u64(terms.object("held").number("amount"));
         return spend(terms.findObject("price").orElse(NO_PRICE));
     }
@@ -102,6 +104,13 @@ final class HoldWriter {
             throw new JointException("hold-not-late", "Until its deadline, only the payee can release this hold.");
         }
         return Coins.ZERO;
+    }
+
+    private static void requireTwoAssets(JsonObject terms) {
+        Optional<String> held = terms.object("held").findText("asset");
+        if (terms.has("price") && terms.object("price").findText("asset").equals(held)) {
+            throw new JointException("invalid-hold", "Both sides of this offer are coins, or the same asset.");
+        }
     }
 
     private long deadline(JsonObject request) {

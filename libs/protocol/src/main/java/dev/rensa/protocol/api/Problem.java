@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param availableMon the coins that the account could pay, if they are too few
  * @param reservedMon the further coins that its open payments reserve
  * @param limitMon the limit in coins that the payment would exceed
+ * @param outcome {@link #UNPAID} or {@link #KEY_USED}; absent if an earlier attempt of the request may have been accepted
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record Problem(
@@ -31,10 +32,17 @@ public record Problem(
         @Nullable Long neededMon,
         @Nullable Long availableMon,
         @Nullable Long reservedMon,
-        @Nullable Long limitMon) {
+        @Nullable Long limitMon,
+        @Nullable String outcome) {
 
     /** Media type of a problem document. */
     public static final String MEDIA_TYPE = "application/problem+json";
+
+    /** No attempt of the request was accepted, and none that the service is working on will be. */
+    public static final String UNPAID = "unpaid";
+
+    /** The idempotency key or the order number belongs to a request that was accepted earlier. */
+    public static final String KEY_USED = "key-used";
 
     /** The problem document of a rejection. */
     public static Problem of(int status, Rejection rejection) {
@@ -45,23 +53,63 @@ public record Problem(
     /** The same with the position of the operation that caused it, and with the detail that lacks this position. */
     public Problem inOperation(@Nullable Integer index, @Nullable String bare) {
         return new Problem(
-                type, title, status, detail, code, index, bare, neededMon, availableMon, reservedMon, limitMon);
+                type,
+                title,
+                status,
+                detail,
+                code,
+                index,
+                bare,
+                neededMon,
+                availableMon,
+                reservedMon,
+                limitMon,
+                outcome);
     }
 
     /** The same problem in other words. */
     public Problem withDetail(String words) {
         return new Problem(
-                type, title, status, words, code, operation, cause, neededMon, availableMon, reservedMon, limitMon);
+                type,
+                title,
+                status,
+                words,
+                code,
+                operation,
+                cause,
+                neededMon,
+                availableMon,
+                reservedMon,
+                limitMon,
+                outcome);
     }
 
     /** The same with the figures of an account that has too few coins. */
     public Problem withShortage(long needed, long available, long reserved) {
-        return new Problem(type, title, status, detail, code, operation, cause, needed, available, reserved, null);
+        return new Problem(
+                type, title, status, detail, code, operation, cause, needed, available, reserved, null, outcome);
     }
 
     /** The same with the figures of a limit in coins. */
     public Problem withLimit(long needed, long limit) {
-        return new Problem(type, title, status, detail, code, operation, cause, needed, null, null, limit);
+        return new Problem(type, title, status, detail, code, operation, cause, needed, null, null, limit, outcome);
+    }
+
+    /** The same with what is known of all attempts of the request. */
+    public Problem withOutcome(String known) {
+        return new Problem(
+                type,
+                title,
+                status,
+                detail,
+                code,
+                operation,
+                cause,
+                neededMon,
+                availableMon,
+                reservedMon,
+                limitMon,
+                known);
     }
 
     /** A problem document with a code of a service's own. */
@@ -69,6 +117,6 @@ public record Problem(
         String words = code.replace('-', ' ');
         String title = Character.toUpperCase(words.charAt(0)) + words.substring(1);
         return new Problem(
-                "urn:rensa:problem:" + code, title, status, detail, code, null, null, null, null, null, null);
+                "urn:rensa:problem:" + code, title, status, detail, code, null, null, null, null, null, null, null);
     }
 }

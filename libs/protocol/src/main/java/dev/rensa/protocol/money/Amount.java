@@ -66,6 +66,11 @@ public record Amount(long mon) implements Comparable<Amount> {
         return BigDecimal.valueOf(mon, COIN_DECIMALS).stripTrailingZeros().toPlainString();
     }
 
+    /** Mon as a message names them to people, such as {@code 1.5 coins}. */
+    public static String inWords(long mon) {
+        return ofMon(mon).toCoins() + (mon == MON_PER_COIN ? " coin" : " coins");
+    }
+
     @Override
     public int compareTo(Amount other) {
         return Long.compare(mon, other.mon);

@@ -1,12 +1,12 @@
 package dev.rensa.service.description;
 
-import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
-import dev.rensa.service.http.NullRefusal;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
 import dev.rensa.protocol.api.route.Administrative;
 import dev.rensa.protocol.api.route.NodeApi;
+import dev.rensa.service.http.NullRefusal;
 import io.quarkus.smallrye.openapi.OpenApiFilter;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

@@ -58,6 +58,11 @@ public final class ProblemException extends RuntimeException {
         return new ProblemException(problem, more);
     }
 
+    /** The same problem with an {@link Problem#outcome}. */
+    public ProblemException withOutcome(String outcome) {
+        return new ProblemException(problem.withOutcome(outcome), headers);
+    }
+
     public Problem problem() {
         return problem;
     }

@@ -1,10 +1,8 @@
 package dev.rensa.service.http;
 
-import jakarta.ws.rs.core.MediaType;
 import java.lang.annotation.Annotation;
 import java.util.List;
 import java.util.SortedMap;
-import java.util.regex.Pattern;
 
 /**
  * A resource method, as its annotations declare it.

@@ -160,8 +160,8 @@ public class Routes {
 
     private static boolean readsKey(Method method) {
         return Stream.of(method.getParameters())
-                        .flatMap(parameter -> Stream.ofNullable(parameter.getAnnotation(HeaderParam.class)))
-                        .anyMatch(header -> header.value().equals(CallGuard.KEY));
+                .flatMap(parameter -> Stream.ofNullable(parameter.getAnnotation(HeaderParam.class)))
+                .anyMatch(header -> header.value().equals(CallGuard.KEY));
     }
 
     private static String template(Method method) {

@@ -2,8 +2,6 @@ package dev.rensa.service.setting;
 
 import dev.rensa.protocol.text.Printable;
 import dev.rensa.service.output.JsonLog;
-import io.micrometer.core.instrument.Gauge;
-import io.micrometer.core.instrument.MeterRegistry;
 import io.quarkus.runtime.StartupEvent;
 import jakarta.annotation.Priority;
 import jakarta.enterprise.event.Observes;
@@ -20,9 +18,7 @@ class MistypedSettings {
     private static final Logger LOG = Logger.getLogger(MistypedSettings.class);
 
     /** Runs before the service's own start, which may fail because of the typo. */
-    void report(
-            @Observes @Priority(Interceptor.Priority.PLATFORM_BEFORE) StartupEvent start,
-            Config config) {
+    void report(@Observes @Priority(Interceptor.Priority.PLATFORM_BEFORE) StartupEvent start, Config config) {
         config.getOptionalValue(JsonLog.SETTING, String.class)
                 .filter(format -> !Set.of(JsonLog.TEXT, JsonLog.JSON).contains(format))
                 .ifPresent(format -> LOG.warnf(

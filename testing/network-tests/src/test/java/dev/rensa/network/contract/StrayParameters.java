@@ -1,13 +1,9 @@
 package dev.rensa.network.contract;
 
-import java.util.stream.Stream;
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.rensa.network.contract.DescribedService.Operation;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
-import java.util.Set;
-import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /** Gives an operation its own parameters and an unknown one, and finds those that it passes over. */
 final class StrayParameters {

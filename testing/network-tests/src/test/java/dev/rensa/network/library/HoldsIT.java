@@ -211,7 +211,6 @@ class HoldsIT {
         RensaScript.Outcome outcome = RensaScript.at(
                         Path.of(System.getProperty("rensa.root"), "cli/target/rensa-cli/rensa"))
                 .with("RENSA_WALLET_URL", network.walletUrl())
-                .with("XDG_STATE_HOME", folder)
                 .without("RENSA_API_KEY")
                 .run(line.split(" "));
         System.out.println(outcome.output());

@@ -28,8 +28,9 @@ final class ApiBreaks {
     private static final Pattern GROUP_OF_ALTERNATIVES = Pattern.compile("\\(([^|()]+)\\|[^()]+\\)(?![*+?{])");
 
     /** The breaks that were decided. Each has its step in docs/operate/upgrades.md. */
-    private static final List<String> ANNOUNCED = List.of("/api/address/.address./txs(/chain/.last.)? is gone",
- "(NewKey wallets|NewWebhook (types|walletId)|(PolicyView|AssetLimitsView) \\w+) accepts fewer types");
+    private static final List<String> ANNOUNCED = List.of(
+            "/api/address/.address./txs(/chain/.last.)? is gone",
+            "(NewKey wallets|NewWebhook (types|walletId)|(PolicyView|AssetLimitsView) \\w+) accepts fewer types");
 
     private enum Side {
         REQUEST,

@@ -5,7 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.rensa.client.Rensa;
 import dev.rensa.client.TillDesk;
+import dev.rensa.client.TillOrder;
 import dev.rensa.client.amount.Quantity;
+import dev.rensa.client.error.RefusalException;
+import dev.rensa.client.error.RefusalReason;
 import dev.rensa.fixture.PostgresServer;
 import dev.rensa.network.cluster.LocalWallet;
 import java.io.IOException;
@@ -78,10 +81,16 @@ final class ReleasedShop implements AutoCloseable {
         long before = balance("hanako", "POINT");
         String card = expected.path("lostCard").asText();
 
-        assertThat(List.of(
-                        till().sale("2", card).spend(Quantity.of(80, "POINT")).send(),
-                        till().sale("3", card).earn(Quantity.of(7, "POINT")).send()))
-                .allMatch(sale -> sale.isRepeated() && sale.isFinal());
+        for (TillOrder order : List.of(
+                till().sale("2", card).spend(Quantity.of(80, "POINT")),
+                till().sale("3", card).earn(Quantity.of(7, "POINT")))) {
+            try {
+                assertThat(order.send()).matches(sale -> sale.isRepeated() && sale.isFinal());
+            } catch (RefusalException e) {
+                // The wallet has recognised the sale, and the release's data is from an earlier day.
+                assertThat(e.reason()).isEqualTo(RefusalReason.ORDER_OF_EARLIER_DAY);
+            }
+        }
         assertThat(balance("hanako", "POINT")).isEqualTo(before);
     }
 

@@ -123,8 +123,10 @@ final class StoryClient implements AutoCloseable {
     }
 
     private static HttpResponse<byte[]> post(StoryHttp caller, Request request) {
-        boolean takesKey = request.path().matches(".*/(transfers|operations|payouts|refunds|faucet|holds|holds/.*)(\\?.*)?");
-        return (takesKey ? caller.with("Idempotency-Key", request.key()) : caller).send("POST", request.path(), request.body());
+        boolean takesKey =
+                request.path().matches(".*/(transfers|operations|payouts|refunds|faucet|holds|holds/.*)(\\?.*)?");
+        return (takesKey ? caller.with("Idempotency-Key", request.key()) : caller)
+                .send("POST", request.path(), request.body());
     }
 
     void awaitSubmissions() {

@@ -32,6 +32,9 @@ final class Transcript {
     private static final Pattern ID = Pattern.compile(
             "\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}|\\p{XDigit}{16,}|(?<=\\p{XDigit}{64}\\.)\\p{XDigit}{8}");
 
+    /** The release has no outcome, and its sentences count in mon. */
+    private static final Set<String> NEW_IN_PROBLEMS = Set.of("outcome", "detail", "cause");
+
     private static final int SHOWN_DIFFERENCES = 10;
 
     private final List<Entry> entries = new ArrayList<>();
@@ -106,6 +109,7 @@ final class Transcript {
     private static Stream<String> differences(String place, JsonNode was, JsonNode is) {
         if (was.isObject() && is.isObject()) {
             return fieldsOf(was, is).stream()
+                    .filter(name -> !(is.has("title") && NEW_IN_PROBLEMS.contains(name)))
                     .flatMap(name -> differences(place + "/" + name, was.path(name), is.path(name)));
         }
         if (was.isArray() && is.isArray()) {

@@ -1,10 +1,10 @@
 package dev.rensa.wallet.api.admin;
 
-import dev.rensa.service.http.NullRefusal;
 import static dev.rensa.wallet.api.common.WalletInputs.NAME_PATTERN;
 import static dev.rensa.wallet.key.Wallet.MAX_LABEL_LENGTH;
 
 import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
+import dev.rensa.service.http.NullRefusal;
 import dev.rensa.wallet.access.Till;
 import dev.rensa.wallet.access.WalletScope;
 import dev.rensa.wallet.api.common.WalletInputs;
@@ -97,7 +97,5 @@ public final class AdminBodies {
     }
 
     /** The decision to follow another ledger. */
-    public record NewLedger(
-            @NotNull 
-            Boolean payAgain) {}
+    public record NewLedger(@NotNull Boolean payAgain) {}
 }

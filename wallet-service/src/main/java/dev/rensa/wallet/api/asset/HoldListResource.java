@@ -82,8 +82,9 @@ public class HoldListResource {
             @QueryParam("account") @DefaultValue("0") @WalletInputs.AccountIndex int account,
             @QueryParam("asset")
                     @Schema(
-                            description = "What is held: an asset's symbol or id, or `coins`; everything when left out",
-                            pattern = "^([A-Z][A-Z0-9]{0,11}|[0-9a-fA-F]{64}|coins)$",
+                            description =
+                                    "What is held: an asset's symbol or id, `coins` or `all`; everything when left out",
+                            pattern = WalletInputs.ASSET_OR_ALL,
                             examples = "POINT")
                     @Nullable
                     String asset,
@@ -103,7 +104,7 @@ public class HoldListResource {
         PublicKey own = WalletLookup.account(wallets.wallet(id), account).key();
         PublicKey other =
                 counterparty == null ? null : RequestReader.address(counterparty, "counterparty", presenter.prefix());
-        AssetId only = asset == null
+        AssetId only = asset == null || asset.equals(AssetLookup.ALL)
                 ? null
                 : asset.equals(HoldApi.COINS)
                         ? AssetId.ZERO

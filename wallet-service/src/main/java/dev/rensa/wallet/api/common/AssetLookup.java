@@ -2,6 +2,7 @@ package dev.rensa.wallet.api.common;
 
 import dev.rensa.protocol.api.Problem;
 import dev.rensa.protocol.api.asset.AssetView;
+import dev.rensa.protocol.api.route.HoldApi;
 import dev.rensa.protocol.asset.AssetDefinition;
 import dev.rensa.protocol.verdict.RejectionReason;
 import dev.rensa.service.http.ProblemException;
@@ -18,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 @Singleton
 public final class AssetLookup {
 
-    private static final String ALL = "all";
+    public static final String ALL = "all";
 
     private final Assets assets;
 
@@ -29,7 +30,7 @@ public final class AssetLookup {
     /** The parameter {@code asset} of a list that shows coins without it. */
     @Retention(RetentionPolicy.RUNTIME)
     @Schema(
-            description = "An asset's symbol or id, or `all` for coins and assets; only coins when left out",
+            description = "An asset's symbol or id, `coins`, or `all` for coins and assets; only coins when left out",
             pattern = WalletInputs.ASSET_OR_ALL,
             examples = "all")
     public @interface ListedAssets {}
@@ -61,7 +62,7 @@ public final class AssetLookup {
 
     /** Reads {@link ListedAssets}. */
     public AssetChoice choice(@Nullable String parameter) {
-        if (parameter == null) {
+        if (parameter == null || parameter.equals(HoldApi.COINS)) {
             return AssetChoice.COINS;
         }
         return parameter.equals(ALL)

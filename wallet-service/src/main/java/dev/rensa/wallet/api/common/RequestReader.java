@@ -1,7 +1,5 @@
 package dev.rensa.wallet.api.common;
 
-import java.util.stream.Stream;
-import java.util.Objects;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.rensa.protocol.address.Address;
 import dev.rensa.protocol.address.InvalidAddressException;
@@ -13,6 +11,8 @@ import dev.rensa.protocol.transaction.Memo;
 import dev.rensa.protocol.verdict.RejectionReason;
 import dev.rensa.service.http.ProblemException;
 import java.math.BigDecimal;
+import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the fields of payments. Their errors have codes of their own, and a payout reports them by line. */

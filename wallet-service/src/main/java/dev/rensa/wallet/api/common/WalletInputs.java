@@ -1,6 +1,7 @@
 package dev.rensa.wallet.api.common;
 
 import dev.rensa.protocol.api.TextFormats;
+import dev.rensa.service.http.ProblemException;
 import dev.rensa.wallet.key.Wallet;
 import jakarta.validation.Constraint;
 import jakarta.validation.ConstraintValidator;
@@ -34,8 +35,8 @@ public final class WalletInputs {
     /** An amount of an asset as a decimal text. */
     public static final String QUANTITY = "^[0-9]{1,19}([.][0-9]{1,8})?$";
 
-    /** The same, or the word for coins and all assets. */
-    public static final String ASSET_OR_ALL = "^([A-Z][A-Z0-9]{0,11}|[0-9a-fA-F]{64}|all)$";
+    /** The same, or a word: only coins, or coins and all assets. */
+    public static final String ASSET_OR_ALL = "^([A-Z][A-Z0-9]{0,11}|[0-9a-fA-F]{64}|all|coins)$";
 
     public static final String LAST_DAY = "^([0-9]{4}-[0-9]{2}-[0-9]{2}|never)$";
 
@@ -46,6 +47,11 @@ public final class WalletInputs {
     public static final String MOST_FEE = "200000000000000000";
 
     private WalletInputs() {}
+
+    /** The problem of a cursor that names no entry of its list. */
+    public static ProblemException unknownCursor() {
+        return ProblemException.malformed("the parameter `before` must be `next` of the previous page");
+    }
 
     /** The parameter {@code limit} of a list. */
     @Retention(RetentionPolicy.RUNTIME)

@@ -1,10 +1,10 @@
 package dev.rensa.wallet.api.event;
 
-import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
-import dev.rensa.service.http.NullRefusal;
 import static dev.rensa.wallet.api.common.WalletInputs.NAME_PATTERN;
 import static dev.rensa.wallet.key.Wallet.MAX_LABEL_LENGTH;
 
+import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
+import dev.rensa.service.http.NullRefusal;
 import dev.rensa.wallet.api.common.WalletInputs.DisplayName;
 import dev.rensa.wallet.webhook.Webhook;
 import java.util.List;
@@ -29,10 +29,13 @@ public final class WebhookBodies {
             @Nullable
             String url,
 
-            @JsonDeserialize(using = NullRefusal.class) @Schema(examples = "[\"received.final\",\"transfer.final\",\"transfer.failed\"]") @Nullable
+            @JsonDeserialize(using = NullRefusal.class)
+            @Schema(examples = "[\"received.final\",\"transfer.final\",\"transfer.failed\"]")
+            @Nullable
             List<String> types,
 
-            @JsonDeserialize(using = NullRefusal.class) @Nullable String walletId) {}
+            @JsonDeserialize(using = NullRefusal.class) @Nullable
+            String walletId) {}
 
     /** Another URL for a webhook. */
     public record NewWebhookUrl(

@@ -23,6 +23,7 @@ import dev.rensa.wallet.payment.AssetPreparer;
 import dev.rensa.wallet.payment.PayoutSubmitter.PreparedPayout;
 import dev.rensa.wallet.payment.PreparedTransfer;
 import dev.rensa.wallet.payment.RefundPreparer;
+import dev.rensa.wallet.payment.RequestHashes;
 import dev.rensa.wallet.policy.Approval;
 import jakarta.inject.Singleton;
 import java.util.ArrayList;
@@ -59,6 +60,15 @@ final class AssetRequestReader {
 
     PreparedTransfer operations(Wallet wallet, AssetBodies.NewOperations body, @Nullable String key, String actor) {
         Account from = WalletLookup.payingAccount(wallet, RequestReader.index(body.account()));
+        return preparer.transfer(from, draft(from, body), key, actor);
+    }
+
+    String hash(Wallet wallet, AssetBodies.NewOperations body) {
+        Account from = WalletLookup.account(wallet, RequestReader.index(body.account()));
+        return RequestHashes.of(from.index(), draft(from, body));
+    }
+
+    private AssetDraft draft(Account from, AssetBodies.NewOperations body) {
         OperationReader reader = new OperationReader(
                 from.key(),
                 prefix(),
@@ -66,14 +76,13 @@ final class AssetRequestReader {
         lookup.requireAssets();
         String memo = RequestReader.memo(body.memo());
         List<AssetOperation> operations = reader.read(body.operations(), memo);
-        AssetDraft draft = new AssetDraft(
+        return new AssetDraft(
                 operations,
                 reader.definitions(),
                 reader.validities(),
                 memo,
                 RequestReader.optionalFee(body.fee()),
                 RequestReader.optionalInteger(body.validUntilMillis(), "validUntilMillis"));
-        return preparer.transfer(from, draft, key, actor);
     }
 
     /** Reads what {@link ApprovalBodies#ofAssets} has stored. */
@@ -104,6 +113,14 @@ final class AssetRequestReader {
     PreparedPayout payout(
             Wallet wallet, int index, PayoutTerms terms, List<PayoutReader.Line> lines, String key, String actor) {
         Account from = WalletLookup.payingAccount(wallet, index);
+        return preparer.payout(from, terms.definition(), operations(terms, lines), key, actor);
+    }
+
+    String hash(int index, PayoutTerms terms, List<PayoutReader.Line> lines) {
+        return RequestHashes.ofAssetPayout(index, operations(terms, lines));
+    }
+
+    private List<AssetOperation> operations(PayoutTerms terms, List<PayoutReader.Line> lines) {
         String prefix = prefix();
         AssetDefinition definition = terms.definition();
         Day lastDay = OperationReader.lastDay(terms.lastDay());
@@ -120,7 +137,7 @@ final class AssetRequestReader {
                             ? new Issue(definition.id(), recipient, day, units, memo)
                             : new Send(definition.id(), recipient, Placeholders.NO_LOT, units, memo));
         });
-        return preparer.payout(from, definition, operations, key, actor);
+        return operations;
     }
 
     private static void requireNoLastDay(OperationKind kind, @Nullable String lastDay) {

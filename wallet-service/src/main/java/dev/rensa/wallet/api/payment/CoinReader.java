@@ -11,8 +11,10 @@ import dev.rensa.wallet.payment.CoinDraft;
 import dev.rensa.wallet.payment.CoinPreparer;
 import dev.rensa.wallet.payment.PayoutSubmitter.PreparedPayout;
 import dev.rensa.wallet.payment.PreparedTransfer;
+import dev.rensa.wallet.payment.RequestHashes;
 import dev.rensa.wallet.policy.Approval;
 import jakarta.inject.Singleton;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -31,6 +33,17 @@ final class CoinReader {
     PreparedTransfer transfer(Wallet wallet, PaymentBodies.NewTransfer body, @Nullable String key, String actor) {
         Account from = WalletLookup.payingAccount(wallet, RequestReader.index(body.account()));
         return preparer.transfer(from, draft(body, prefix()), key, actor);
+    }
+
+    String hash(PaymentBodies.NewTransfer body) {
+        return RequestHashes.of(RequestReader.index(body.account()), draft(body, prefix()));
+    }
+
+    String hash(int index, List<PayoutReader.Line> lines) {
+        List<CoinDraft> drafts = new ArrayList<>();
+        String prefix = prefix();
+        PayoutReader.readEach(lines, line -> drafts.add(draft(line, prefix)));
+        return RequestHashes.ofCoinPayout(index, drafts);
     }
 
     /** Reads the request that an approval has stored. */

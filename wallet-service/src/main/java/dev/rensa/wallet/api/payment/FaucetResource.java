@@ -15,6 +15,7 @@ import dev.rensa.wallet.api.load.Watched;
 import dev.rensa.wallet.key.Wallet;
 import dev.rensa.wallet.node.Nodes;
 import dev.rensa.wallet.payment.Faucet;
+import dev.rensa.wallet.payment.TransferSubmitter;
 import dev.rensa.wallet.transfer.recovery.RecoveryNeeds;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.annotation.security.RolesAllowed;
@@ -46,13 +47,21 @@ public class FaucetResource {
     private final CoinReader reader;
     private final PaymentResponses responses;
     private final Caller caller;
+    private final KeyedPayments keyed;
 
-    FaucetResource(Nodes nodes, CoinReader reader, Faucet faucet, PaymentResponses responses, Caller caller) {
+    FaucetResource(
+            Nodes nodes,
+            CoinReader reader,
+            Faucet faucet,
+            PaymentResponses responses,
+            Caller caller,
+            KeyedPayments keyed) {
         this.nodes = nodes;
         this.reader = reader;
         this.faucet = faucet;
         this.responses = responses;
         this.caller = caller;
+        this.keyed = keyed;
     }
 
     @POST
@@ -75,12 +84,13 @@ public class FaucetResource {
             @NotNull PaymentBodies.NewDrip body) {
         String prefix = nodes.requireNetwork().addressPrefix();
         Wallet wallet = faucet.requireWallet();
-        PublicKey recipient = RequestReader.address(body.address(), "address", prefix);
-        Amount amount = RequestReader.amount(body.amount(), body.coins());
-
         PaymentBodies.NewTransfer drip = PaymentBodies.NewTransfer.of(body.address(), body.amount(), body.coins());
         String client = caller.actor();
-        return responses.of(
-                faucet.send(client, recipient, amount, key, () -> reader.transfer(wallet, drip, key, client)));
+        return responses.of(keyed.transfer(wallet, 0, key, () -> reader.hash(drip), () -> {
+            PublicKey recipient = RequestReader.address(body.address(), "address", prefix);
+            Amount amount = RequestReader.amount(body.amount(), body.coins());
+            return new TransferSubmitter.Result.Accepted(
+                    faucet.send(client, recipient, amount, key, () -> reader.transfer(wallet, drip, key, client)));
+        }));
     }
 }

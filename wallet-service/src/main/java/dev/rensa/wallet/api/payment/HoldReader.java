@@ -5,6 +5,7 @@ import dev.rensa.protocol.asset.AssetDefinition;
 import dev.rensa.protocol.asset.AssetId;
 import dev.rensa.protocol.codec.MalformedException;
 import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.protocol.money.Amount;
 import dev.rensa.protocol.transaction.HoldOperation;
 import dev.rensa.protocol.transaction.HoldTerms;
 import dev.rensa.protocol.transaction.Leg;
@@ -69,8 +70,28 @@ final class HoldReader {
                             ? "the hold has no coins: name the `asset` that you expect"
                             : "the hold has no " + body.asset());
         }
-        long amount = size.isGiven() ? size.of(held.isCoins() ? null : assets.definition(held.asset())) : held.amount();
+        AssetDefinition asset = held.isCoins() ? null : assets.definition(held.asset());
+        long amount = size.isGiven() ? size.of(asset) : held.amount();
+        if (amount > held.amount()) {
+            throw new ProblemException(
+                    RejectionReason.MORE_THAN_HELD,
+                    "the hold has only "
+                            + (asset == null ? Amount.inWords(held.amount()) : asset.format(held.amount())));
+        }
         return wellFormed(() -> new HoldOperation.Take(terms, amount));
+    }
+
+    /** Such an offer is a mistake or a trap, like 2 coins for 500 coins. It can only be declined. */
+    static void requireTwoAssets(HoldOperation operation) {
+        HoldTerms terms = operation.terms();
+        if (!(operation instanceof HoldOperation.Release)
+                && terms.hasPrice()
+                && terms.price().asset().equals(terms.held().asset())) {
+            throw new ProblemException(
+                    RejectionReason.INVALID_HOLD,
+                    "both sides of this offer are " + (terms.held().isCoins() ? "coins" : "the same asset")
+                            + ": the price must be in something else");
+        }
     }
 
     private Leg price(HoldBodies.NewPrice body) {

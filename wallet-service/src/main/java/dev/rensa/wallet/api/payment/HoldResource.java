@@ -16,6 +16,7 @@ import dev.rensa.wallet.api.common.WalletLookup;
 import dev.rensa.wallet.api.load.Admitted;
 import dev.rensa.wallet.api.load.Watched;
 import dev.rensa.wallet.key.Account;
+import dev.rensa.wallet.key.Wallet;
 import dev.rensa.wallet.payment.HoldOrders;
 import dev.rensa.wallet.payment.PreparedTransfer;
 import dev.rensa.wallet.payment.TransferSubmitter;
@@ -32,6 +33,8 @@ import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.media.Content;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
@@ -55,6 +58,7 @@ public class HoldResource {
     private final ApprovalBodies approvalBodies;
     private final PaymentResponses responses;
     private final Caller caller;
+    private final KeyedPayments keyed;
 
     HoldResource(
             TransferSubmitter transfers,
@@ -63,7 +67,8 @@ public class HoldResource {
             WalletLookup lookup,
             ApprovalBodies approvalBodies,
             PaymentResponses responses,
-            Caller caller) {
+            Caller caller,
+            KeyedPayments keyed) {
         this.transfers = transfers;
         this.orders = orders;
         this.reader = reader;
@@ -71,6 +76,7 @@ public class HoldResource {
         this.approvalBodies = approvalBodies;
         this.responses = responses;
         this.caller = caller;
+        this.keyed = keyed;
     }
 
     @POST
@@ -106,8 +112,7 @@ public class HoldResource {
             @PathParam("id") String id,
             @HeaderParam(WalletInputs.IDEMPOTENCY_KEY) @WalletInputs.RequestKey @Nullable String key,
             @NotNull HoldBodies.NewHold body) {
-        Account from = sender(id, body.account());
-        return submit(from, reader.place(from.key(), body), body.fee(), key);
+        return submit(id, body.account(), body.fee(), key, from -> reader.place(from.key(), body));
     }
 
     @POST
@@ -141,8 +146,12 @@ public class HoldResource {
             @PathParam("holdId") @NodeParameters.HoldId String holdId,
             @HeaderParam(WalletInputs.IDEMPOTENCY_KEY) @WalletInputs.RequestKey @Nullable String key,
             @NotNull HoldBodies.NewTake body) {
-        Account from = sender(id, body.account());
-        return submit(from, reader.take(orders.termsFor(from, Hash.fromHex(holdId), key), body), body.fee(), key);
+        return submit(
+                id,
+                body.account(),
+                body.fee(),
+                key,
+                from -> reader.take(orders.termsFor(from, Hash.fromHex(holdId), key), body));
     }
 
     @POST
@@ -175,9 +184,10 @@ public class HoldResource {
             @PathParam("holdId") @NodeParameters.HoldId String holdId,
             @HeaderParam(WalletInputs.IDEMPOTENCY_KEY) @WalletInputs.RequestKey @Nullable String key,
             @NotNull HoldBodies.NewAnswer body) {
-        Account from = sender(id, body.account());
-        HoldTerms terms = orders.termsFor(from, Hash.fromHex(holdId), key);
-        return submit(from, new HoldOperation.Take(terms, terms.held().amount()), body.fee(), key);
+        return submit(id, body.account(), body.fee(), key, from -> {
+            HoldTerms terms = orders.termsFor(from, Hash.fromHex(holdId), key);
+            return new HoldOperation.Take(terms, terms.held().amount());
+        });
     }
 
     @POST
@@ -208,21 +218,34 @@ public class HoldResource {
             @PathParam("holdId") @NodeParameters.HoldId String holdId,
             @HeaderParam(WalletInputs.IDEMPOTENCY_KEY) @WalletInputs.RequestKey @Nullable String key,
             @NotNull HoldBodies.NewAnswer body) {
-        Account from = sender(id, body.account());
         return submit(
-                from, new HoldOperation.Release(orders.termsFor(from, Hash.fromHex(holdId), key)), body.fee(), key);
+                id,
+                body.account(),
+                body.fee(),
+                key,
+                from -> new HoldOperation.Release(orders.termsFor(from, Hash.fromHex(holdId), key)));
     }
 
-    private Account sender(String wallet, @Nullable JsonNode account) {
+    private Response submit(
+            String id,
+            @Nullable JsonNode account,
+            @Nullable JsonNode fee,
+            @Nullable String key,
+            Function<Account, HoldOperation> read) {
         int index = RequestReader.index(account);
-        Account sender = WalletLookup.payingAccount(lookup.payer(wallet, index), index);
-        orders.requireRules();
-        return sender;
-    }
-
-    private Response submit(Account from, HoldOperation operation, @Nullable JsonNode fee, @Nullable String key) {
-        PreparedTransfer transfer =
-                orders.prepare(from, operation, RequestReader.optionalFee(fee), key, caller.actor());
-        return responses.of(transfers.submit(transfer, () -> approvalBodies.ofAssets(transfer.request())));
+        Wallet wallet = lookup.payer(id, index);
+        Supplier<String> hash = () -> {
+            Account from = WalletLookup.account(wallet, index);
+            return orders.hash(from, read.apply(from), RequestReader.optionalFee(fee));
+        };
+        return responses.of(keyed.transfer(wallet, index, key, hash, () -> {
+            Account from = WalletLookup.payingAccount(wallet, index);
+            orders.requireRules();
+            HoldOperation operation = read.apply(from);
+            HoldReader.requireTwoAssets(operation);
+            PreparedTransfer transfer =
+                    orders.prepare(from, operation, RequestReader.optionalFee(fee), key, caller.actor());
+            return transfers.submit(transfer, () -> approvalBodies.ofAssets(transfer.request()));
+        }));
     }
 }

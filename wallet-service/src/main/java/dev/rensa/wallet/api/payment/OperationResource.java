@@ -51,6 +51,7 @@ public class OperationResource {
     private final ApprovalBodies approvalBodies;
     private final PaymentResponses responses;
     private final Caller caller;
+    private final KeyedPayments keyed;
 
     OperationResource(
             TransferSubmitter transfers,
@@ -58,13 +59,15 @@ public class OperationResource {
             AssetRequestReader reader,
             ApprovalBodies approvalBodies,
             PaymentResponses responses,
-            Caller caller) {
+            Caller caller,
+            KeyedPayments keyed) {
         this.transfers = transfers;
         this.lookup = lookup;
         this.reader = reader;
         this.approvalBodies = approvalBodies;
         this.responses = responses;
         this.caller = caller;
+        this.keyed = keyed;
     }
 
     @POST
@@ -98,10 +101,13 @@ public class OperationResource {
             @PathParam("id") String id,
             @HeaderParam(WalletInputs.IDEMPOTENCY_KEY) @WalletInputs.RequestKey @Nullable String key,
             @NotNull AssetBodies.NewOperations body) {
-        Wallet wallet = lookup.payer(id, RequestReader.index(body.account()));
+        int account = RequestReader.index(body.account());
+        Wallet wallet = lookup.payer(id, account);
         requireNoAppointmentByLimitedKey(body);
-        PreparedTransfer transfer = reader.operations(wallet, body, key, caller.actor());
-        return responses.of(transfers.submit(transfer, () -> approvalBodies.ofAssets(transfer.request())));
+        return responses.of(keyed.transfer(wallet, account, key, () -> reader.hash(wallet, body), () -> {
+            PreparedTransfer transfer = reader.operations(wallet, body, key, caller.actor());
+            return transfers.submit(transfer, () -> approvalBodies.ofAssets(transfer.request()));
+        }));
     }
 
     /** A guardian outlasts the key that appointed it, and no administrator can remove it. */

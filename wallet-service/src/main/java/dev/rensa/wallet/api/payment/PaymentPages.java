@@ -7,6 +7,7 @@ import dev.rensa.service.books.BookPeriod;
 import dev.rensa.service.http.ProblemException;
 import dev.rensa.wallet.api.common.AssetLookup;
 import dev.rensa.wallet.api.common.RequestReader;
+import dev.rensa.wallet.api.common.WalletInputs;
 import dev.rensa.wallet.listing.PaymentFilter;
 import dev.rensa.wallet.listing.PaymentLists;
 import dev.rensa.wallet.node.Network;
@@ -125,7 +126,7 @@ public final class PaymentPages {
         List<ReceivedPayment> page = lists.received(
                 filter(wallets, query, query.period()),
                 account,
-                query.before() == null ? null : findReceived(wallets, query.before()),
+                query.before() == null ? null : cursor(wallets, query.before()),
                 query.limit());
         return new ReceivedViews.ReceivedPage(
                 page.stream().map(received::received).toList(),
@@ -133,6 +134,14 @@ public final class PaymentPages {
                 searches.search(nodes.requireNetwork().hash())
                         .map(search -> search.lastUnreadable(nodes.missingUpTo()))
                         .orElse(null));
+    }
+
+    private ReceivedPayment cursor(List<String> wallets, String before) {
+        try {
+            return findReceived(wallets, before);
+        } catch (ProblemException _) {
+            throw WalletInputs.unknownCursor();
+        }
     }
 
     /** A received payment of one of the wallets, or a problem. */

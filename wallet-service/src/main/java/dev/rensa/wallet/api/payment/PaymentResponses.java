@@ -34,7 +34,7 @@ final class PaymentResponses {
     }
 
     /** Sets the media type explicitly, to avoid content negotiation on every request. */
-    Response of(Acceptance acceptance) {
+    private Response of(Acceptance acceptance) {
         return Response.accepted(transfers.accepted(acceptance.transfer()))
                 .type(MediaType.APPLICATION_JSON_TYPE)
                 .header("Location", "/transfers/" + acceptance.transfer().id())

@@ -53,6 +53,7 @@ import java.lang.annotation.RetentionPolicy;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
@@ -99,6 +100,7 @@ public class PayoutResource {
     private final PayoutStore store;
     private final PayoutPresenter presenter;
     private final Caller caller;
+    private final KeyedPayments keyed;
 
     PayoutResource(
             PayoutSubmitter payouts,
@@ -110,6 +112,7 @@ public class PayoutResource {
             PayoutStore store,
             PayoutPresenter presenter,
             Caller caller,
+            KeyedPayments keyed,
             RecoveryPhase phase) {
         this.phase = phase;
         this.payouts = payouts;
@@ -119,6 +122,7 @@ public class PayoutResource {
         this.assetLookup = assetLookup;
         this.nodes = nodes;
         this.caller = caller;
+        this.keyed = keyed;
         this.store = store;
         this.presenter = presenter;
     }
@@ -169,11 +173,12 @@ public class PayoutResource {
                 lookup.wallet(id),
                 key,
                 Objects.requireNonNullElse(payer, 0),
-                assets.terms(
-                        either("asset", asset, body.asset()),
-                        either("kind", kind, body.kind()),
-                        either("lastDay", lastDay, body.lastDay())),
-                lines.stream().map(PayoutReader.Line::of).toList());
+                () -> new Content(
+                        assets.terms(
+                                either("asset", asset, body.asset()),
+                                either("kind", kind, body.kind()),
+                                either("lastDay", lastDay, body.lastDay())),
+                        lines.stream().map(PayoutReader.Line::of).toList()));
     }
 
     private static <T> @Nullable T either(String name, @Nullable T inQuery, @Nullable T inBody) {
@@ -201,15 +206,14 @@ public class PayoutResource {
         Wallet wallet = lookup.wallet(id);
         MediaType type = headers.getMediaType();
         String charset = type == null ? null : type.getParameters().get(MediaType.CHARSET_PARAMETER);
-        Optional<AssetRequestReader.PayoutTerms> terms = assets.terms(asset, kind, lastDay);
-        return accept(
-                wallet,
-                key,
-                account,
-                terms,
-                terms.map(it -> PayoutReader.table(body, charset, it.definition()))
-                        .orElseGet(() -> PayoutReader.table(
-                                body, charset, nodes.requireNetwork().coinSymbol())));
+        return accept(wallet, key, account, () -> {
+            Optional<AssetRequestReader.PayoutTerms> terms = assets.terms(asset, kind, lastDay);
+            return new Content(
+                    terms,
+                    terms.map(it -> PayoutReader.table(body, charset, it.definition()))
+                            .orElseGet(() -> PayoutReader.table(
+                                    body, charset, nodes.requireNetwork().coinSymbol())));
+        });
     }
 
     /** Hidden, because generators of clients do not know the media type. The operation above names it. */
@@ -286,23 +290,32 @@ public class PayoutResource {
         return presenter.page(payout, from, limit);
     }
 
-    private Response accept(
-            Wallet wallet,
-            String key,
-            int account,
-            Optional<AssetRequestReader.PayoutTerms> terms,
-            List<PayoutReader.Line> lines) {
-        PayoutSubmitter.PreparedPayout prepared = terms.map(
-                        it -> assets.payout(wallet, account, it, lines, key, caller.actor()))
+    /** What a payout pays. Coins have no terms. */
+    private record Content(Optional<AssetRequestReader.PayoutTerms> terms, List<PayoutReader.Line> lines) {}
+
+    private String hash(int account, Content content) {
+        return content.terms()
+                .map(it -> assets.hash(account, it, content.lines()))
+                .orElseGet(() -> reader.hash(account, content.lines()));
+    }
+
+    private Payouts.Accepted submit(Wallet wallet, String key, int account, Content content) {
+        List<PayoutReader.Line> lines = content.lines();
+        PayoutSubmitter.PreparedPayout prepared = content.terms()
+                .map(it -> assets.payout(wallet, account, it, lines, key, caller.actor()))
                 .orElseGet(() -> reader.payout(wallet, account, lines, key, caller.actor()));
-        Payouts.Accepted accepted;
         try {
-            accepted = payouts.submit(prepared);
+            return payouts.submit(prepared);
         } catch (ProblemException e) {
             throw PayoutReader.placed(e.problem(), lines).orElse(e);
         } catch (TransferRefusedException e) {
             throw PayoutReader.placed(e.document(), lines).orElse(e);
         }
+    }
+
+    private Response accept(Wallet wallet, String key, int account, Supplier<Content> read) {
+        Payouts.Accepted accepted = keyed.payout(
+                wallet, account, key, () -> hash(account, read.get()), () -> submit(wallet, key, account, read.get()));
         return Response.accepted(presenter.view(accepted.payout()))
                 .header(
                         "Location",

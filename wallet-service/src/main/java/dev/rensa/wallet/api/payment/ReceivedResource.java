@@ -60,7 +60,7 @@ public class ReceivedResource {
                     + "account. Self-payments are omitted. If its block is abandoned, a payment is undone and"
                     + " has the state `orphaned`. It is `mined` again when another block includes it.")
     @APIResponse(responseCode = "200", description = "A page")
-    @APIResponse(responseCode = "404", description = "unknown-wallet, unknown-account or unknown-payment")
+    @APIResponse(responseCode = "404", description = "unknown-wallet or unknown-account")
     @RecoveryNeeds(NOT_FOUND)
     public ReceivedViews.ReceivedPage listReceived(
             @PathParam("id") String id,

@@ -78,6 +78,7 @@ public class WalletTransferResource {
     private final TransferPresenter presenter;
     private final PaymentResponses responses;
     private final Caller caller;
+    private final KeyedPayments keyed;
 
     WalletTransferResource(
             TransferSubmitter transfers,
@@ -90,7 +91,8 @@ public class WalletTransferResource {
             TransferStore store,
             TransferPresenter presenter,
             PaymentResponses responses,
-            Caller caller) {
+            Caller caller,
+            KeyedPayments keyed) {
         this.transfers = transfers;
         this.editor = editor;
         this.lookup = lookup;
@@ -102,6 +104,7 @@ public class WalletTransferResource {
         this.presenter = presenter;
         this.responses = responses;
         this.caller = caller;
+        this.keyed = keyed;
     }
 
     @POST
@@ -130,9 +133,12 @@ public class WalletTransferResource {
             @PathParam("id") String id,
             @HeaderParam(WalletInputs.IDEMPOTENCY_KEY) @RequestKey @Nullable String key,
             @NotNull PaymentBodies.NewTransfer body) {
-        Wallet wallet = lookup.payer(id, RequestReader.index(body.account()));
-        PreparedTransfer transfer = reader.transfer(wallet, body, key, caller.actor());
-        return responses.of(transfers.submit(transfer, () -> approvalBodies.ofCoins(body)));
+        int account = RequestReader.index(body.account());
+        Wallet wallet = lookup.payer(id, account);
+        return responses.of(keyed.transfer(wallet, account, key, () -> reader.hash(body), () -> {
+            PreparedTransfer transfer = reader.transfer(wallet, body, key, caller.actor());
+            return transfers.submit(transfer, () -> approvalBodies.ofCoins(body));
+        }));
     }
 
     @GET

@@ -10,6 +10,9 @@ public interface CustomerDesk {
     /** A new wallet (201), or the one that has the same reference (200). */
     Response answer(WalletBodies.NewWallet request);
 
+    /** Revokes all cards of a wallet. It joins the caller's transaction. */
+    void revokeCards(WalletId wallet);
+
     /** Whether an enroller has created a wallet. */
     boolean isEnrolled(WalletId wallet);
 

@@ -1,11 +1,11 @@
 package dev.rensa.wallet.api.wallet;
 
-import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
-import dev.rensa.service.http.NullRefusal;
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
 import dev.rensa.protocol.api.TextFormats;
 import dev.rensa.protocol.asset.AssetDefinition;
 import dev.rensa.protocol.codec.MalformedException;
+import dev.rensa.service.http.NullRefusal;
 import dev.rensa.service.http.ProblemException;
 import dev.rensa.wallet.api.common.WalletInputs;
 import dev.rensa.wallet.policy.AssetLimits;
@@ -33,16 +33,28 @@ public final class PolicyViews {
     /** What a wallet may spend. Sums are in mon, fees included; what is left out is not limited. */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record PolicyView(
-            @JsonDeserialize(using = NullRefusal.class) @Min(value = 0, message = NEGATIVE) @Schema(maximum = WalletInputs.MOST, examples = "1000000000") @Nullable
+            @JsonDeserialize(using = NullRefusal.class)
+            @Min(value = 0, message = NEGATIVE)
+            @Schema(maximum = WalletInputs.MOST, examples = "1000000000")
+            @Nullable
             Long maxTransfer,
 
-            @JsonDeserialize(using = NullRefusal.class) @Min(value = 0, message = NEGATIVE) @Schema(maximum = WalletInputs.MOST, examples = "10000000000") @Nullable
+            @JsonDeserialize(using = NullRefusal.class)
+            @Min(value = 0, message = NEGATIVE)
+            @Schema(maximum = WalletInputs.MOST, examples = "10000000000")
+            @Nullable
             Long maxDay,
 
-            @JsonDeserialize(using = NullRefusal.class) @Min(value = 0, message = NEGATIVE) @Schema(maximum = WalletInputs.MOST, examples = "500000000") @Nullable
+            @JsonDeserialize(using = NullRefusal.class)
+            @Min(value = 0, message = NEGATIVE)
+            @Schema(maximum = WalletInputs.MOST, examples = "500000000")
+            @Nullable
             Long approvalAbove,
 
-            @JsonDeserialize(using = NullRefusal.class) @Size(max = Policy.MAX_RECIPIENTS) @Schema(pattern = TextFormats.ADDRESS) @Nullable
+            @JsonDeserialize(using = NullRefusal.class)
+            @Size(max = Policy.MAX_RECIPIENTS)
+            @Schema(pattern = TextFormats.ADDRESS)
+            @Nullable
             List<String> recipients,
 
             @Size(max = Policy.MAX_ASSETS) @Nullable List<@NotNull @Valid AssetLimitsView> assets) {}
@@ -59,13 +71,22 @@ public final class PolicyViews {
             @Nullable String symbol,
             @Nullable Integer decimals,
 
-            @JsonDeserialize(using = NullRefusal.class) @Pattern(regexp = QUANTITY, message = NO_QUANTITY) @Schema(examples = "5000") @Nullable
+            @JsonDeserialize(using = NullRefusal.class)
+            @Pattern(regexp = QUANTITY, message = NO_QUANTITY)
+            @Schema(examples = "5000")
+            @Nullable
             String maxTransfer,
 
-            @JsonDeserialize(using = NullRefusal.class) @Pattern(regexp = QUANTITY, message = NO_QUANTITY) @Schema(examples = "100000") @Nullable
+            @JsonDeserialize(using = NullRefusal.class)
+            @Pattern(regexp = QUANTITY, message = NO_QUANTITY)
+            @Schema(examples = "100000")
+            @Nullable
             String maxDay,
 
-            @JsonDeserialize(using = NullRefusal.class) @Pattern(regexp = QUANTITY, message = NO_QUANTITY) @Schema(examples = "1000") @Nullable
+            @JsonDeserialize(using = NullRefusal.class)
+            @Pattern(regexp = QUANTITY, message = NO_QUANTITY)
+            @Schema(examples = "1000")
+            @Nullable
             String approvalAbove) {
 
         public static AssetLimitsView of(AssetLimits limits) {

@@ -49,10 +49,8 @@ import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.UriInfo;
 import java.util.List;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.media.Content;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
@@ -264,7 +262,10 @@ public class WalletResource {
         WalletId wallet = force && WALLET_ID.matcher(id).matches()
                 ? new WalletId(id)
                 : lookup.wallet(id).id();
-        audit.apply(caller.actor(), "wallet-name-erased", "wallet " + wallet, () -> wallets.eraseName(wallet));
+        audit.apply(caller.actor(), "wallet-name-erased", "wallet " + wallet, () -> {
+            wallets.eraseName(wallet);
+            customers.revokeCards(wallet);
+        });
         return wallets.find(wallet)
                 .map(stored -> Response.ok(presenter.wallet(stored, (String) null)))
                 .orElseGet(Response::noContent)

@@ -22,6 +22,7 @@ import dev.rensa.wallet.shop.customer.Admissions;
 import dev.rensa.wallet.shop.customer.Customers;
 import jakarta.inject.Singleton;
 import jakarta.ws.rs.core.Response;
+import java.time.Clock;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -37,6 +38,7 @@ final class Enrolments implements CustomerDesk {
     private final CardStore cards;
     private final Caller caller;
     private final WalletPresenter presenter;
+    private final Clock clock;
 
     Enrolments(
             Wallets wallets,
@@ -44,13 +46,20 @@ final class Enrolments implements CustomerDesk {
             Admissions admissions,
             CardStore cards,
             Caller caller,
-            WalletPresenter presenter) {
+            WalletPresenter presenter,
+            Clock clock) {
         this.wallets = wallets;
         this.customers = customers;
         this.admissions = admissions;
         this.cards = cards;
         this.caller = caller;
         this.presenter = presenter;
+        this.clock = clock;
+    }
+
+    @Override
+    public void revokeCards(WalletId wallet) {
+        cards.revokeAll(wallet, clock.millis());
     }
 
     @Override

@@ -1,6 +1,5 @@
 package dev.rensa.wallet.shop.api;
 
-import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
 import static dev.rensa.wallet.transfer.recovery.RecoveryNeed.COMPLETE_HISTORY;
 import static dev.rensa.wallet.transfer.recovery.RecoveryNeed.EVERYTHING;
 import static dev.rensa.wallet.transfer.recovery.RecoveryNeed.NEXT_NONCE;
@@ -20,6 +19,7 @@ import dev.rensa.wallet.api.common.TransferLookup;
 import dev.rensa.wallet.api.common.WalletInputs;
 import dev.rensa.wallet.api.load.Admitted;
 import dev.rensa.wallet.api.load.Watched;
+import dev.rensa.wallet.api.payment.Outcomes;
 import dev.rensa.wallet.api.payment.ReceiptReader;
 import dev.rensa.wallet.api.waiting.Retries;
 import dev.rensa.wallet.api.waiting.Waits;
@@ -57,10 +57,14 @@ import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
@@ -88,6 +92,7 @@ public class SaleResource {
     private final Nodes nodes;
     private final TransferLookup transfers;
     private final ReceiptReader receipts;
+    private final Outcomes outcomes;
 
     SaleResource(
             Sales sales,
@@ -101,7 +106,8 @@ public class SaleResource {
             Assets assets,
             Nodes nodes,
             TransferLookup transfers,
-            ReceiptReader receipts) {
+            ReceiptReader receipts,
+            Outcomes outcomes) {
         this.sales = sales;
         this.progress = progress;
         this.refunds = refunds;
@@ -114,6 +120,7 @@ public class SaleResource {
         this.nodes = nodes;
         this.transfers = transfers;
         this.receipts = receipts;
+        this.outcomes = outcomes;
     }
 
     @POST
@@ -123,15 +130,15 @@ public class SaleResource {
             description =
                     "The order number identifies the request. After a lost response or a status from 500 on,"
                             + " send the same request again, except after `standstill`. A sale that has failed needs a new"
-                            + " order number. `order-taken` means that another sale has the number. `order-undone` and"
-                            + " `order-paid` mean that this sale was carried out earlier: do not charge it again."
+                            + " order number. `order-taken` means that another sale has the number. `order-undone`,"
+                            + " `order-of-earlier-day` and `order-paid` mean that this sale was carried out earlier: do not charge it again."
                             + " A 404 of a look-up does not cover a request that is still on its way. Only the state `final` means success.")
     @APIResponseSchema(value = SaleViews.SaleView.class, responseCode = "202", responseDescription = "The sale")
     @APIResponse(responseCode = "400", description = "card-mistyped, too-many-decimals or malformed-request")
     @APIResponse(responseCode = "404", description = "unknown-card, unknown-wallet or unknown-asset")
     @APIResponse(
             responseCode = "409",
-            description = "order-paid, order-taken, order-undone, issuer-elsewhere or no-assets")
+            description = "order-of-earlier-day, order-paid, order-taken, order-undone, issuer-elsewhere or no-assets")
     @APIResponse(responseCode = "410", description = "card-revoked")
     @APIResponse(
             responseCode = "422",
@@ -141,8 +148,7 @@ public class SaleResource {
     @APIResponse(
             responseCode = "503",
             description = "no-node or busy: an earlier attempt may be paid, so repeat the request."
-                    + " standstill: this attempt charged nothing, so take another payment. If an earlier attempt got"
-                    + " no answer, repeat the sale until it is accepted, and then cancel it")
+                    + " standstill: take another payment if `outcome` is `unpaid`, or if this was the first attempt")
     @RecoveryNeeds({COMPLETE_HISTORY, EVERYTHING, NEXT_NONCE, NOT_FOUND, REFUSAL})
     public Response createSale(
             @QueryParam("shop") @SellerLookup.Shop @Nullable String shop,
@@ -154,6 +160,18 @@ public class SaleResource {
                     "`order` identifies a sale, so send that as the `Idempotency-Key`, or leave the header out");
         }
         Seller seller = sellers.seller(shop);
+        Answered answered = outcomes.attempt(
+                List.of("sale", seller.shop().toHex(), body.order()),
+                () -> charge(seller, body, request),
+                () -> sales.lookUp(seller, body.order()).isEmpty());
+        boolean repeated = answered.charged().repeated();
+        Sale sale = follow(request, answered.charged().sale());
+        return accepted(presenter.sale(sale, repeated, answered.isOfEarlierDay()), repeated);
+    }
+
+    private record Answered(Sales.Charged charged, boolean isOfEarlierDay) {}
+
+    private Answered charge(Seller seller, TillBodies.NewSale body, HttpServerRequest request) {
         AssetDefinition asset = sellers.asset(body.asset());
         long spent = Objects.requireNonNullElse(units(body.amount(), body.quantity(), "", asset), 0L);
         long earned = Objects.requireNonNullElse(units(body.earnAmount(), body.earnQuantity(), "earn", asset), 0L);
@@ -161,8 +179,15 @@ public class SaleResource {
         Sales.Charge charge = new Sales.Charge(seller, body.order(), CardCode.parse(body.card()), asset, spent, earned);
         Sales.Charged charged = retries.afterObstacle(request, () -> sales.charge(charge), sales::awaitsValidators);
         boolean isOld = charged.repeated() && sales.isOfEarlierDay(charged.sale(), asset);
-        Sale sale = follow(request, charged.sale());
-        return accepted(presenter.sale(sale, charged.repeated(), isOld), charged.repeated());
+        // The state final would make a till hand over the goods of a new purchase.
+        if (isOld && !charged.sale().result().isFailed()) {
+            throw new ProblemException(
+                    WalletProblem.ORDER_OF_EARLIER_DAY,
+                    "order " + body.order() + " is a sale of "
+                            + charged.sale().terms().day()
+                            + ", and nothing was charged again. A new purchase needs a new order number");
+        }
+        return new Answered(charged, isOld);
     }
 
     @GET
@@ -170,7 +195,7 @@ public class SaleResource {
     @RolesAllowed({"till", "reader"})
     @Operation(summary = "Lists the sales of one day, newest first, with the day's totals")
     @APIResponse(responseCode = "200", description = "The sales")
-    @APIResponse(responseCode = "404", description = "unknown-wallet, unknown-asset, or unknown-order for `before`")
+    @APIResponse(responseCode = "404", description = "unknown-wallet or unknown-asset")
     @APIResponse(responseCode = "422", description = "asset-not-allowed")
     @RecoveryNeeds(NOT_FOUND)
     public SaleViews.SalePage listSales(
@@ -195,7 +220,7 @@ public class SaleResource {
                 : OperationReader.day(day, "day");
         return presenter.page(
                 new TillDay(nodes.requireNetwork().hash(), seller, definition, chosen, dayBegins),
-                before == null ? null : sales.find(seller, before),
+                before == null ? null : cursor(seller, before),
                 limit);
     }
 
@@ -266,6 +291,22 @@ public class SaleResource {
             @NotNull TillBodies.NewRefund body,
             @Context HttpServerRequest request) {
         Seller seller = sellers.seller(shop);
+        boolean isWhole = Stream.of(body.amount(), body.quantity(), body.earnAmount(), body.earnQuantity())
+                .noneMatch(RequestReader::isGiven);
+        // All requests for the whole sale are the same request, whatever their keys.
+        String name = isWhole || key == null ? "" : key;
+        Supplier<Response> answer = outcomes.attempt(
+                List.of("refund", seller.shop().toHex(), order, name),
+                () -> refund(seller, order, key, body, request),
+                () -> sales.lookUp(seller, order)
+                        .map(sale -> refunds.lacks(sale, isWhole, key))
+                        .orElse(true));
+        return answer.get();
+    }
+
+    /** Accepts a refund. The result waits for the ledger, and gives the response. */
+    private Supplier<Response> refund(
+            Seller seller, String order, @Nullable String key, TillBodies.NewRefund body, HttpServerRequest request) {
         Sale found = sales.find(seller, order);
         AssetDefinition asset = assets.definition(found.terms().asset());
         TillRefunds.Part part = new TillRefunds.Part(
@@ -285,17 +326,30 @@ public class SaleResource {
         if (cancelled.isPresent()) {
             // The cashier must know at once that the sale is ended. Only a repetition waits for the ledger.
             boolean repeated = found.cancelled();
-            SaleViews.SaleView view = presenter.sale(repeated ? follow(request, found) : cancelled.get(), false);
-            return accepted(new SaleViews.UndoneSale(repeated, view.refunds().getFirst(), view), repeated);
+            return () -> {
+                SaleViews.SaleView view = presenter.sale(repeated ? follow(request, found) : cancelled.get(), false);
+                return accepted(
+                        new SaleViews.UndoneSale(repeated, view.refunds().getFirst(), view), repeated);
+            };
         }
         TillRefunds.Refunded refunded = refunds.refund(seller, found.terms().id(), part, key);
-        Sale sale = follow(request, refunded.sale());
-        return accepted(
-                new SaleViews.UndoneSale(
-                        refunded.repeated(),
-                        presenter.refund(sale, sale.refund(refunded.id()).orElseThrow()),
-                        presenter.sale(sale, false)),
-                refunded.repeated());
+        return () -> {
+            Sale sale = follow(request, refunded.sale());
+            return accepted(
+                    new SaleViews.UndoneSale(
+                            refunded.repeated(),
+                            presenter.refund(sale, sale.refund(refunded.id()).orElseThrow()),
+                            presenter.sale(sale, false)),
+                    refunded.repeated());
+        };
+    }
+
+    private Sale cursor(Seller seller, String before) {
+        try {
+            return sales.find(seller, before);
+        } catch (ProblemException _) {
+            throw WalletInputs.unknownCursor();
+        }
     }
 
     /** A sale, and the transfer for which it or its card waits. */

@@ -412,8 +412,7 @@ public final class Sales {
      * @throws ProblemException if there is none
      */
     public Sale find(Seller seller, String order) {
-        Sale sale = forgotten
-                .find(nodes.requireNetwork().hash(), seller.shop(), order)
+        Sale sale = lookUp(seller, order)
                 .orElseThrow(() -> new ProblemException(
                         WalletProblem.UNKNOWN_ORDER,
                         "this shop has no sale with the order number " + order
@@ -425,6 +424,11 @@ public final class Sales {
                             + " was not sold at this till: use the till that sold it, or ask an administrator");
         }
         return sale;
+    }
+
+    /** The sale of any till of the seller's shop. Empty only if the ledger lacks it too. */
+    public Optional<Sale> lookUp(Seller seller, String order) {
+        return forgotten.find(nodes.requireNetwork().hash(), seller.shop(), order);
     }
 
     private boolean isOfUnknownTill(Sale sale, Seller asking) {

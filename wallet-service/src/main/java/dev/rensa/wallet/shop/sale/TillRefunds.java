@@ -120,6 +120,23 @@ public final class TillRefunds {
         }
     }
 
+    /** Whether it is certain that no earlier attempt has made the refund of a whole sale, or the one with a key. */
+    public boolean lacks(Sale sale, boolean isWhole, @Nullable String key) {
+        if (!phase.allows(RecoveryNeed.EVERYTHING) || !forgotten.isWhole(sale.terms())) {
+            return false;
+        }
+        // Its refunds may have returned since the sale was read.
+        Sale present = store.find(sale.terms().id()).orElseThrow();
+        if (key != null && present.refund(SaleRefund.id(present, key)).isPresent()) {
+            return false;
+        }
+        try {
+            return !isWhole || (!present.cancelled() && lastOfAll(present).isEmpty());
+        } catch (ProblemException refundedElsewhere) {
+            return true;
+        }
+    }
+
     private <T> T locked(Holding holding, Supplier<T> work) {
         return locks.holding(holding.account().toHex(), work);
     }

@@ -12,6 +12,8 @@ import dev.rensa.wallet.shop.sale.RefundStore;
 import dev.rensa.wallet.shop.sale.Sale;
 import dev.rensa.wallet.shop.sale.SaleRefund;
 import dev.rensa.wallet.store.DueRows;
+import dev.rensa.wallet.store.JdbcRefusalStore;
+import dev.rensa.wallet.transfer.Attempt;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferId;
 import dev.rensa.wallet.transfer.TransferRefusedException;
@@ -23,6 +25,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Writes {@code sale_refund}, and keeps the work that is due in {@code card_due} and {@code mined_refund}. */
@@ -129,6 +132,8 @@ public final class JdbcRefundStore implements RefundStore {
     @Override
     public void together(Runnable writes) {
         database.inTransaction(() -> {
+            database.write(sql -> JdbcRefusalStore.requireUnrefused(
+                    sql, database, Stream.ofNullable(Attempt.current()).toList()));
             writes.run();
             return true;
         });

@@ -1,8 +1,12 @@
 package dev.rensa.wallet.transfer.dbrestore;
 
 import dev.rensa.protocol.api.AccountView;
+import dev.rensa.protocol.crypto.Hash;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.transaction.Transaction;
+import dev.rensa.wallet.key.Account;
+import dev.rensa.wallet.key.VaultException;
+import dev.rensa.wallet.key.VaultLockedException;
 import dev.rensa.wallet.problem.WalletProblem;
 import dev.rensa.wallet.transfer.ChainStore;
 import dev.rensa.wallet.transfer.Transfer;
@@ -110,6 +114,26 @@ final class ForgottenCheck implements ForgottenPayments {
                         .boxed()
                         .collect(Collectors.toSet()))
                 .filter(unpaid -> matches.undecided().isEmpty() && (mayRefuse || unpaid.isEmpty()));
+    }
+
+    @Override
+    public boolean lacks(Account payer, List<Hash> marks, AccountView view) {
+        if (leases.holds(payer.key())) {
+            nonceSync.apply(payer.key(), view);
+        }
+        boolean mayRefuse = mayRefuse(payer.key(), view);
+        refresh();
+        ForgottenSignatures signatures = index.signaturesOf(payer.wallet());
+        try {
+            for (Hash mark : marks) {
+                if (signatures != null && !signatures.signedWith(mark).isEmpty()) {
+                    return false;
+                }
+            }
+            return mayRefuse;
+        } catch (ComparisonPendingException | VaultLockedException | VaultException _) {
+            return false;
+        }
     }
 
     @Override

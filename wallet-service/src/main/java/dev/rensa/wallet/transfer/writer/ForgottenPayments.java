@@ -1,8 +1,10 @@
 package dev.rensa.wallet.transfer.writer;
 
 import dev.rensa.protocol.api.AccountView;
+import dev.rensa.protocol.crypto.Hash;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.transaction.Transaction;
+import dev.rensa.wallet.key.Account;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferId;
 import dev.rensa.wallet.transfer.fate.ForgottenMatch;
@@ -47,6 +49,9 @@ public interface ForgottenPayments {
 
     /** The positions of the transfers that no forgotten transaction has paid in full. Absent while that is undecided. */
     Optional<Set<Integer>> unpaid(List<Transfer> request, AccountView view);
+
+    /** Whether it is certain that no forgotten transaction of an account's wallet has one of these marks. */
+    boolean lacks(Account payer, List<Hash> marks, AccountView view);
 
     /** The forgotten transactions from a sender to a recipient. Refuses with {@code busy} while some may be missing. */
     List<Transaction> between(PublicKey sender, PublicKey recipient, AccountView view);

@@ -1,6 +1,7 @@
 package dev.rensa.wallet.transfer.writer;
 
 import dev.rensa.protocol.api.AccountView;
+import dev.rensa.protocol.money.Amount;
 import dev.rensa.wallet.problem.WalletProblem;
 import dev.rensa.wallet.transfer.Order;
 import dev.rensa.wallet.transfer.TransferRefusedException;
@@ -44,9 +45,10 @@ final class Funds {
     static void requirePayable(long cost, AccountView view, long reservedMon) {
         long available = view.balance() - reservedMon;
         if (cost > available) {
-            String detail = "amount and fee total " + cost + " mon, but the account's balance of " + view.balance()
-                    + " mon has only " + Math.max(0, available) + " mon available: " + reservedMon
-                    + " mon are reserved for open transfers";
+            String detail = "amount and fee total " + Amount.inWords(cost) + ", but the account has only "
+                    + Amount.inWords(Math.max(0, available)) + " available. Its balance is "
+                    + Amount.inWords(view.balance())
+                    + ", and open transfers reserve " + Amount.inWords(reservedMon);
             throw new TransferRefusedException(
                     WalletProblem.INSUFFICIENT_FUNDS,
                     WalletProblem.INSUFFICIENT_FUNDS

@@ -17,7 +17,7 @@ import java.util.Set;
 /**
  * Maps the idempotency keys of one commit's requests to stored or newly created transfers. Not thread-safe.
  */
-final class IdempotencyKeys {
+public final class IdempotencyKeys {
 
     private final Map<RequestKey, Transfer> transfers = new HashMap<>();
 
@@ -42,13 +42,18 @@ final class IdempotencyKeys {
         String key = request.idempotencyKey();
         Transfer earlier =
                 key == null ? null : transfers.get(new RequestKey(request.from().wallet(), key));
-        if (earlier != null && !earlier.request().hash().equals(request.requestHash())) {
+        return Optional.ofNullable(earlier).map(found -> requireSame(found, request.requestHash()));
+    }
+
+    /** Returns the transfer of a key, or refuses if it was made for a request with another hash. */
+    public static Transfer requireSame(Transfer earlier, String requestHash) {
+        if (!earlier.request().hash().equals(requestHash)) {
             throw new TransferRefusedException(
                     WalletProblem.IDEMPOTENCY_KEY_REUSED,
                     "this Idempotency-Key was used for another request, which made transfer " + earlier.id()
                             + ": use a new key for a new transfer");
         }
-        return Optional.ofNullable(earlier);
+        return earlier;
     }
 
     /** Maps the transfer's idempotency key to it. */

@@ -2,8 +2,10 @@ package dev.rensa.wallet.transfer.writer;
 
 import dev.rensa.protocol.api.AccountView;
 import dev.rensa.protocol.crypto.BlockHash;
+import dev.rensa.protocol.crypto.Hash;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.transaction.Transaction;
+import dev.rensa.wallet.key.Account;
 import dev.rensa.wallet.transfer.PayoutRequest;
 import dev.rensa.wallet.transfer.TransferRequest;
 import dev.rensa.wallet.transfer.recovery.RecoveryPhase;
@@ -33,6 +35,11 @@ public final class PaidRequests {
         return request.idempotencyKey() != null
                 && ask(request.network(), admission -> admission.unpaid(request, view))
                         .isEmpty();
+    }
+
+    /** Whether the ledger certainly has no transaction with one of these marks that the database lacks. */
+    public boolean areUnknown(BlockHash network, Account payer, List<Hash> marks, AccountView view) {
+        return writer.call(network, state -> state.admission().lacksForgotten(payer, marks, view));
     }
 
     /** The positions of the unpaid orders. */

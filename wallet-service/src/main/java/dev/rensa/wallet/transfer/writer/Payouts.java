@@ -4,6 +4,7 @@ import dev.rensa.protocol.api.AccountView;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.wallet.key.WalletId;
 import dev.rensa.wallet.problem.WalletProblem;
+import dev.rensa.wallet.transfer.Attempt;
 import dev.rensa.wallet.transfer.Payout;
 import dev.rensa.wallet.transfer.PayoutAsset;
 import dev.rensa.wallet.transfer.PayoutRequest;
@@ -17,6 +18,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** Accepts many transfers as one. Thread-safe. */
 public final class Payouts {
@@ -38,15 +41,16 @@ public final class Payouts {
      * @param view the sender's account as a node sees it
      */
     public CompletionStage<Accepted> accept(PayoutRequest request, AccountView view) {
-        return ask(request, view)
+        Attempt attempt = Attempt.current();
+        return ask(request, view, attempt)
                 .exceptionallyCompose(failure -> failure instanceof RequestTakenException
                         // Another replica accepted it concurrently, and that result is now available.
-                        ? ask(request, view)
+                        ? ask(request, view, attempt)
                         : CompletableFuture.failedStage(failure));
     }
 
-    private CompletionStage<Accepted> ask(PayoutRequest request, AccountView view) {
-        return writer.submit(request.network(), state -> accept(state, request, view));
+    private CompletionStage<Accepted> ask(PayoutRequest request, AccountView view, @Nullable Attempt attempt) {
+        return writer.submit(request.network(), state -> accept(state, request, view, attempt));
     }
 
     /** Whether a payout with this key was accepted before. It is then replayed without further checks. */
@@ -74,10 +78,19 @@ public final class Payouts {
     }
 
     private Optional<Payout> earlier(PayoutRequest request) {
-        Optional<Payout> earlier =
-                store.findByIdempotencyKey(request.network(), request.from().wallet(), request.idempotencyKey());
+        return earlier(request.network(), request.from().wallet(), request.idempotencyKey(), request::requestHash);
+    }
+
+    /**
+     * The payout that an earlier request with this key has made.
+     *
+     * @param hash of the present request; asked only if the key is known
+     * @throws TransferRefusedException if that was another request
+     */
+    public Optional<Payout> earlier(BlockHash network, WalletId wallet, String key, Supplier<String> hash) {
+        Optional<Payout> earlier = store.findByIdempotencyKey(network, wallet, key);
         if (earlier.isPresent()) {
-            if (!earlier.get().requestHash().equals(request.requestHash())) {
+            if (!earlier.get().requestHash().equals(hash.get())) {
                 throw new TransferRefusedException(
                         WalletProblem.IDEMPOTENCY_KEY_REUSED,
                         "this Idempotency-Key was used for another payout, "
@@ -95,7 +108,7 @@ public final class Payouts {
         return earlier;
     }
 
-    private Accepted accept(WriterState state, PayoutRequest request, AccountView view) {
+    private Accepted accept(WriterState state, PayoutRequest request, AccountView view, @Nullable Attempt attempt) {
         Optional<Payout> earlier = earlier(request);
         if (earlier.isPresent()) {
             return new Accepted(earlier.get(), true);
@@ -113,7 +126,9 @@ public final class Payouts {
                 Funds.cost(requested.stream().map(Transfer::order).toList()),
                 false,
                 PayoutAsset.of(request.orders()));
-        state.journal().commitPayout(store, payout, transitions(requested, payout, request.actor()));
+        List<Transition> steps = transitions(requested, payout, request.actor());
+        steps.set(0, steps.getFirst().accepting(attempt));
+        state.journal().commitPayout(store, payout, steps);
         followUps.later(request.network(), requested);
         return new Accepted(payout, false);
     }

@@ -11,6 +11,7 @@ import dev.rensa.wallet.asset.OperationList;
 import dev.rensa.wallet.asset.PlanningInput;
 import dev.rensa.wallet.asset.PlanningState;
 import dev.rensa.wallet.asset.RedemptionParts;
+import dev.rensa.wallet.key.Account;
 import dev.rensa.wallet.transfer.Companion;
 import dev.rensa.wallet.transfer.Marks;
 import dev.rensa.wallet.transfer.Order;
@@ -250,6 +251,10 @@ final class TransferAdmission {
 
     Optional<Set<Integer>> unpaid(PayoutRequest payout, AccountView view) {
         return forgottenPayments.unpaid(linesOf(payout), view);
+    }
+
+    boolean lacksForgotten(Account payer, List<Hash> marks, AccountView view) {
+        return forgottenPayments.lacks(payer, marks, view);
     }
 
     List<Transaction> forgotten(PublicKey sender, PublicKey counterparty, AccountView view) {

@@ -9,6 +9,7 @@ import dev.rensa.service.loop.WorkLoop;
 import dev.rensa.service.progress.Progress;
 import dev.rensa.wallet.problem.WalletProblem;
 import dev.rensa.wallet.transfer.Acceptance;
+import dev.rensa.wallet.transfer.Attempt;
 import dev.rensa.wallet.transfer.ChainStore;
 import dev.rensa.wallet.transfer.LeaseStore;
 import dev.rensa.wallet.transfer.ReplicaId;
@@ -153,7 +154,7 @@ public final class TransferWriter implements AutoCloseable {
      */
     public CompletionStage<Acceptance> accept(TransferRequest request, AccountView view) {
         CompletableFuture<Acceptance> answer = new CompletableFuture<>();
-        put(new WriterCommand.Accept(request, view, answer));
+        put(new WriterCommand.Accept(request, view, Attempt.current(), answer));
         return answer;
     }
 
@@ -484,7 +485,7 @@ public final class TransferWriter implements AutoCloseable {
             throw new TransferRefusedException(WalletProblem.DECIDED, "this transfer was refused meanwhile");
         }
         List<Transition> steps = current.admission().request(request, accept.view(), foreign);
-        requested.addAll(steps);
+        steps.forEach(step -> requested.add(step.accepting(accept.attempt())));
         Transfer transfer = steps.getFirst().after();
         keys.add(transfer);
         return new Acceptance(transfer, false);

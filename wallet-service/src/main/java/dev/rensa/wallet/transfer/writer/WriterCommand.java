@@ -5,11 +5,13 @@ import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.wallet.key.VaultLockedException;
 import dev.rensa.wallet.transfer.Acceptance;
+import dev.rensa.wallet.transfer.Attempt;
 import dev.rensa.wallet.transfer.TransferRefusedException;
 import dev.rensa.wallet.transfer.TransferRequest;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** A command in the writer's queue. */
 sealed interface WriterCommand {
@@ -22,8 +24,11 @@ sealed interface WriterCommand {
     }
 
     /** A request; many of them share a commit. */
-    record Accept(TransferRequest request, AccountView view, CompletableFuture<Acceptance> answer)
-            implements WriterCommand {}
+    record Accept(
+            TransferRequest request,
+            AccountView view,
+            @Nullable Attempt attempt,
+            CompletableFuture<Acceptance> answer) implements WriterCommand {}
 
     /** Ends the writer's wait, because another replica has stored requests. */
     record Wake(CompletableFuture<Void> answer) implements WriterCommand {}

@@ -33,6 +33,9 @@
 /// same last coin at the same moment. The later transfer then waits for funds, can be cancelled, and expires by
 /// itself.
 ///
+/// **A commit checks that none of its requests was refused meanwhile** (`Attempt`). That costs one statement for a
+/// commit with idempotency keys, and one more on PostgreSQL.
+///
 /// **While the vault is locked, new transfers are rejected.** Transfers that were accepted before keep their nonces
 /// and are signed after the next unlock.
 ///

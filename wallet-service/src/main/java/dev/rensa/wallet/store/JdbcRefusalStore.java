@@ -1,0 +1,83 @@
+package dev.rensa.wallet.store;
+
+import dev.rensa.service.database.Database;
+import dev.rensa.service.database.Sql;
+import dev.rensa.wallet.transfer.Attempt;
+import dev.rensa.wallet.transfer.RefusalStore;
+import dev.rensa.wallet.transfer.RequestTakenException;
+import jakarta.inject.Singleton;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Refusals in a table. The transaction that notes a refusal and one that accepts the same request exclude each other:
+ * SQLite has one writer, and on PostgreSQL both take an advisory lock. Neither waits for that lock, because its holder
+ * may be frozen.
+ */
+@Singleton
+public final class JdbcRefusalStore implements RefusalStore {
+
+    /** Far longer than an attempt can stall. */
+    private static final Duration KEPT = Duration.ofDays(7);
+
+    private final Database database;
+
+    public JdbcRefusalStore(Database database) {
+        this.database = database;
+    }
+
+    @Override
+    public boolean note(Attempt refused) {
+        String now = database.dialect().nowMillis();
+        return database.writeAndGet(sql -> {
+            if (database.isShared()
+                    && sql.number("SELECT 1 WHERE pg_try_advisory_xact_lock(?)", refused.request()) == 0) {
+                return false;
+            }
+            long nowMillis = sql.number("SELECT " + now);
+            sql.update("DELETE FROM refusal WHERE refused_at < ?", nowMillis - KEPT.toMillis());
+            sql.update(
+                    "INSERT INTO refusal (request, refused_at) VALUES (?, ?)"
+                            + " ON CONFLICT (request) DO UPDATE SET refused_at = excluded.refused_at",
+                    refused.request(),
+                    nowMillis);
+            return true;
+        });
+    }
+
+    /**
+     * Runs in the transaction that accepts these attempts.
+     *
+     * @throws RequestTakenException if a later attempt of one of them was refused
+     */
+    public static void requireUnrefused(Sql sql, Database database, List<Attempt> attempts) throws SQLException {
+        for (List<Attempt> chunk : Sql.chunks(attempts)) {
+            List<Long> requests = chunk.stream().map(Attempt::request).toList();
+            if (database.isShared() && !lock(sql, requests)) {
+                throw RequestTakenException.byRefusal();
+            }
+            List<Map.Entry<Long, Duration>> ages = sql.query(
+                    "SELECT request, " + database.dialect().nowMillis() + " - refused_at FROM refusal WHERE request IN "
+                            + Sql.placeholders(requests.size()),
+                    row -> Map.entry(row.getLong(1), Duration.ofMillis(row.getLong(2))),
+                    requests);
+            for (Map.Entry<Long, Duration> age : ages) {
+                long request = age.getKey();
+                if (chunk.stream().anyMatch(each -> each.request() == request && each.isEndedBy(age.getValue()))) {
+                    throw RequestTakenException.byRefusal();
+                }
+            }
+        }
+    }
+
+    private static boolean lock(Sql sql, List<Long> requests) throws SQLException {
+        Object array = requests.stream().map(String::valueOf).toArray(String[]::new);
+        return sql.number(
+                        "SELECT COUNT(*) FROM unnest(CAST(? AS BIGINT[])) request"
+                                + " WHERE NOT pg_try_advisory_xact_lock_shared(request)",
+                        array)
+                == 0;
+    }
+}

@@ -1,0 +1,97 @@
+package dev.rensa.wallet.api;
+
+import static io.restassured.RestAssured.given;
+import static org.hamcrest.Matchers.containsString;
+import static org.hamcrest.Matchers.equalTo;
+import static org.hamcrest.Matchers.nullValue;
+
+import dev.rensa.wallet.fixture.AssetSteps;
+import dev.rensa.wallet.fixture.FakeChain;
+import dev.rensa.wallet.fixture.FakeNetwork;
+import dev.rensa.wallet.fixture.WalletSteps;
+import io.quarkus.test.common.QuarkusTestResource;
+import io.quarkus.test.junit.QuarkusTest;
+import io.restassured.http.ContentType;
+import io.restassured.response.ValidatableResponse;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** A known key is answered from its record, and a refusal says whether nothing was paid. */
+@QuarkusTest
+@QuarkusTestResource(FakeNetwork.class)
+class OutcomesApiTest {
+
+    FakeChain chain;
+
+    private String payer;
+    private String payment;
+
+    @BeforeEach
+    void fundAWallet() {
+        WalletSteps.awaitNodes();
+        payer = WalletSteps.wallet("Repeating");
+        WalletSteps.fund(payer, chain);
+        payment = "{'recipient':'" + WalletSteps.address(WalletSteps.wallet("Repaid")) + "','coins':'%s'}";
+    }
+
+    @Test
+    void shouldCallARefusedRequestUnpaidAndAcceptItsKeyLater() {
+        post("transfers", "k", payment.formatted("9000"))
+                .body("code", equalTo("insufficient-funds"), "outcome", equalTo("unpaid"))
+                .body("detail", containsString("coins available"));
+        post("payouts", "k", "{'lines':[" + payment.formatted("0") + "]}").body("outcome", equalTo("unpaid"));
+
+        post("transfers", "k", payment.formatted("1")).statusCode(202);
+
+        post("transfers", "k", payment.formatted("2")).body("outcome", equalTo("key-used"));
+        post("transfers", "k", payment.formatted("0")).statusCode(400).body("outcome", nullValue());
+    }
+
+    @Test
+    void shouldAnswerAKnownKeyWhileTheVaultIsLocked() {
+        String define =
+                "{'operations':[{'kind':'define','definition':{'symbol':'%s'}}]}".formatted(AssetSteps.freshSymbol());
+        Map<String, String> requests = Map.of(
+                "transfers",
+                payment.formatted("1"),
+                "payouts",
+                "{'lines':[" + payment.formatted("1") + "]}",
+                "holds",
+                payment.formatted("1").replace("}", ",'seconds':3600}"),
+                "operations",
+                define);
+        requests.forEach((path, body) -> post(path, path, body).statusCode(202));
+        try {
+            given().post("/vault/lock").then().statusCode(200);
+
+            requests.forEach((path, body) -> {
+                post(path, path, body).statusCode(202).header("Idempotency-Replayed", "true");
+                post(path, "new", body).statusCode(423).body("outcome", equalTo("unpaid"));
+            });
+            post("transfers", "transfers", payment.formatted("2")).body("outcome", equalTo("key-used"));
+        } finally {
+            WalletSteps.unlockVault();
+        }
+    }
+
+    @Test
+    void shouldNotTakeNullForAllPoints() {
+        String points = AssetSteps.freshSymbol();
+        String own = WalletSteps.address(payer);
+
+        post("operations", "k", """
+                        {'operations':[{'kind':'define','definition':{'symbol':'%s','controllable':true}},
+                        {'kind':'reclaim','asset':'%s','holder':'%s','recipient':'%s','quantity':null}]}""".formatted(points, points, WalletSteps.address("faucet"), own))
+                .statusCode(400)
+                .body("detail", containsString("is null"));
+    }
+
+    private ValidatableResponse post(String path, String key, String body) {
+        return given().contentType(ContentType.JSON)
+                .header("Idempotency-Key", key)
+                .body(body.replace('\'', '"'))
+                .post("/wallets/" + payer + "/" + path)
+                .then();
+    }
+}
