@@ -93,6 +93,7 @@ services:
       QUARKUS_HTTP_HOST: 0.0.0.0
       QUARKUS_MANAGEMENT_HOST: 0.0.0.0
       RENSA_EXPLORER_DATA_DIR: /var/lib/rensa/data
+      RENSA_EXPLORER_ALLOWED_HOSTS: explorer
       RENSA_EXPLORER_WALLET_URL: http://127.0.0.1:8090
       RENSA_EXPLORER_NODES: http://172.16.0.2:8080,http://172.16.0.3:8080,http://172.16.0.4:8080
       JAVA_TOOL_OPTIONS: -XX:MaxRAMPercentage=50 -XX:+UseCompactObjectHeaders -XX:+UseSerialGC

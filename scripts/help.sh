@@ -111,6 +111,7 @@ docs/operate/restore.md has the steps around a restore.
   --file NAME                 wallet-restore takes this file of the backup's folder instead of the newest
   --name NAME                 the beginning of the names of the release's objects (default rensa)
   --namespace NAME            goes to kubectl, as does --context NAME
+  --timeout SECONDS           stop waiting after this time. By default, stop if no pod of the Job has run for ten minutes
   --check                     start nothing, and fail if the release lacks this Job or an earlier one is left
 TEXT
 }

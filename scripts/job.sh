@@ -1,7 +1,10 @@
 # ./rensa job: runs one of the chart's Jobs for backup and restore, and shows its log.
 
+# A Job that has no running pod for this long lacks a volume, an image or a machine.
+JOB_START_SECONDS=600
+
 job_command() {
-    local task='' name=rensa check=no file='' kubectl=(kubectl) job created manifest
+    local task='' name=rensa timeout='' check=no file='' kubectl=(kubectl) job created manifest
     job_read_options "$@"
     command -v kubectl >/dev/null || fail "kubectl is missing. https://kubernetes.io/docs/tasks/tools explains how to install it."
     job=$name-${task%-agreed}
@@ -40,6 +43,11 @@ job_read_options() {
                 file=$2
                 shift
                 ;;
+            --timeout)
+                [[ ${2:-} =~ ^[1-9][0-9]{0,8}$ ]] || job_usage "--timeout needs a number of seconds."
+                timeout=$2
+                shift
+                ;;
             --name | --namespace | -n | --context)
                 [ -n "${2:-}" ] || job_usage "$1 needs a value."
                 if [ "$1" = --name ]; then name=$2; else kubectl+=("$1" "$2"); fi
@@ -72,10 +80,11 @@ job_manifest() {
 }
 
 job_finish() {
-    local conditions pods last
+    local conditions late='' pods last
     say "Waiting for the Job $job …"
     with_progress "the Job has not ended yet" job_await \
         || fail "The state of the Job $job could not be read. If the Job still exists, repeat the command to wait for it."
+    [ -z "$late" ] || fail "The Job $job $late. It stays, and may still run. Repeat the command to wait for it, or see why: $(quoted "${kubectl[@]}" describe pods --selector "job-name=$job")"
     # The log of a restore has a value that the next step needs, so a Job stays until its log was shown.
     # Each attempt has a pod. kubectl logs job/… would show the oldest one, which may have failed.
     pods=$("${kubectl[@]}" get pods --selector "job-name=$job" --sort-by .metadata.creationTimestamp --output name) || pods=''
@@ -86,13 +95,26 @@ job_finish() {
     say "The Job $job has succeeded."
 }
 
-# Sets conditions. kubectl wait cannot wait for one of two.
+# Sets conditions, and late if it gives up. kubectl wait cannot wait for one of two conditions.
 job_await() {
-    while conditions=$("${kubectl[@]}" get job "$job" --output 'jsonpath={.status.conditions[?(@.status=="True")].type}'); do
+    local began=$SECONDS ran=$SECONDS running
+    while conditions=$(job_status '{.status.conditions[?(@.status=="True")].type}'); do
         case " $conditions " in *' Complete '* | *' Failed '*) return 0 ;; esac
+        running=$(job_status '{.status.ready}') || return 1
+        [ "${running:-0}" = 0 ] || ran=$SECONDS
+        if [ -n "$timeout" ]; then
+            [ $((SECONDS - began)) -lt "$timeout" ] || late="has not ended within $timeout s"
+        elif [ "${running:-0}" = 0 ] && [ $((SECONDS - ran)) -ge "$JOB_START_SECONDS" ]; then
+            late="has had no running pod for $JOB_START_SECONDS s"
+        fi
+        [ -z "$late" ] || return 0
         sleep 2
     done
     return 1
+}
+
+job_status() {
+    "${kubectl[@]}" get job "$job" --request-timeout 1m --output "jsonpath=$1"
 }
 
 job_deletion() {

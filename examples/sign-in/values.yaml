@@ -7,6 +7,7 @@ signIn:
   hosts:
     wallet: wallet.example.com
     explorer: explorer.example.com
-ingress:
+httpRoute:
   enabled: true
-  tlsSecret: example-com-tls
+  parentRefs:
+    - {name: public, namespace: gateway, sectionName: https}

@@ -6,8 +6,19 @@ nameOverride: ""
 fullnameOverride: ""
 # -- Labels for every resource
 commonLabels: {}
-# -- Refuses settings that are unsafe in production: the development network, whose faucet key is public, generated secrets, and the lab
+# -- Refuses settings that are unsafe in production: the development network, whose faucet key is public, generated secrets, the lab, and those of `allowUnsafe`. It also asks for the volumes' sizes
 production: false
+allowUnsafe:
+  # -- Permits a network that mines in production. Whoever has one CPU core in it can rewrite confirmed payments
+  mining: false
+  # -- Permits production without `backup.existingClaim`, for example if another member backs the ledger up
+  noLedgerBackup: false
+  # -- Permits production without `wallet.backup.existingClaim`, for example if PostgreSQL has its own backups
+  noWalletBackup: false
+  # -- Permits an Ingress, an HTTPRoute or an outside Service without TLS in production, for example behind a load balancer that ends TLS
+  routeWithoutTls: false
+  # -- Permits an Ingress, an HTTPRoute or an outside Service for the explorer or the nodes in production. Everybody who reaches it reads all payments
+  ledgerWithoutSignIn: false
 # -- Format of the logs of nodes, wallet and explorer: `text` or `json`
 logFormat: text
 
@@ -101,7 +112,7 @@ node:
     # -- Address that receives the rewards; by default each node's own
     address: ""
   admin:
-    # -- Secret with one key for administrative calls to all nodes. Without it they work only inside the pod. Validators should use `node.validators.ownAdminKeys` instead
+    # -- Secret with one key for administrative calls to all nodes. Without it they work only inside the pod, and only on a test network. Validators should use `node.validators.ownAdminKeys` instead
     existingSecret: ""
     # -- Key within the Secret
     key: admin-key
@@ -123,8 +134,8 @@ node:
   # -- Permitted node keys, as `validator1p…` or 64 hexadecimal digits. If set, all other nodes are refused. A change restarts the nodes, unlike one of `members.list`
   allowedKeys: []
   persistence:
-    # -- Size of each node's volume. docs/operate/sizing.md says how long it lasts. An upgrade cannot change it; see docs/operate/kubernetes.md
-    size: 10Gi
+    # -- Size of each node's volume (docs/operate/sizing.md). Production needs it, and other networks get 10Gi. A change needs the steps in docs/operate/kubernetes.md
+    size: ""
     # -- Storage class; by default the cluster's
     storageClass: ""
     # -- What happens to the PersistentVolumeClaims when nodes or the release are deleted: `Retain` or `Delete`
@@ -183,7 +194,7 @@ wallet:
   # -- Further settings of the wallet, such as `rensa.wallet.confirmations: 12`
   config: {}
   admin:
-    # -- Secret with an administrator's API key, 32 to 256 characters. Without it only `kubectl port-forward` reaches the wallet
+    # -- Secret with an administrator's API key, 32 to 256 characters. Without it only `kubectl port-forward` reaches the wallet, and only on a test network
     existingSecret: ""
     # -- Key within the Secret
     key: admin-key
@@ -220,8 +231,8 @@ wallet:
     # -- Key within the Secret
     key: password
   persistence:
-    # -- Size of the volume. docs/operate/sizing.md says how long it lasts
-    size: 1Gi
+    # -- Size of the volume (docs/operate/sizing.md). Production needs it, and other networks get 1Gi
+    size: ""
     # -- Storage class; by default the cluster's
     storageClass: ""
     # -- Existing PersistentVolumeClaim to use instead
@@ -301,8 +312,8 @@ explorer:
   persistence:
     # -- Whether the index has a volume. It can be rebuilt from the nodes. While `node.history.window` is set, Helm keeps the volume, because they may lack old blocks
     enabled: true
-    # -- Size of the volume. docs/operate/sizing.md says how long it lasts
-    size: 5Gi
+    # -- Size of the volume (docs/operate/sizing.md). Production needs it, and other networks get 5Gi
+    size: ""
     # -- Storage class; by default the cluster's
     storageClass: ""
     # -- Existing PersistentVolumeClaim to use instead
@@ -378,7 +389,7 @@ ingress:
   enabled: false
   # -- Ingress class; by default the cluster's
   className: ""
-  # -- Annotations. Payouts need bodies of 6 MiB and restores up to 4 GiB; the chart permits that for ingress-nginx
+  # -- Annotations. Payouts need bodies of 6 MiB and restores up to 4 GiB and ten minutes; the chart permits that for ingress-nginx
   annotations: {}
   # -- TLS Secret for all hosts
   tlsSecret: ""
@@ -393,9 +404,9 @@ ingress:
 httpRoute:
   # -- Whether to create an HTTPRoute for each host below
   enabled: false
-  # -- Gateways of the routes
+  # -- Gateways of the routes. In production each must name its HTTPS listener, with `sectionName` or `port: 443`
   parentRefs: []
-  # -- Longest time for a response. `0s` sets no limit, which event streams and backups need. Leave it empty if the Gateway API is older than 1.2
+  # -- Longest time for a response. `0s` sets no limit, which event streams and backups need. Leave it empty for GKE's gateway, or if the Gateway API is older than 1.2
   requestTimeout: 0s
   hosts:
     # -- Host of the explorer
@@ -418,6 +429,8 @@ signIn:
   existingSecret: ""
   # -- Secret with `ca.crt`, if the provider's certificate is from a private authority
   authoritySecret: ""
+  # -- Secret with `tls.crt` and `tls.key`. The proxies then accept only TLS. Restart them after a renewal
+  tlsSecret: ""
   # -- Claim of the ID token that lists a person's roles
   rolesClaim: rensa_roles
   hosts:

@@ -16,8 +16,13 @@ node:
   persistence:
     size: 30Gi
 wallet:
+  admin:
+    existingSecret: points-wallet
   masterSecret:
     existingSecret: points-wallet
+  backup:
+    existingClaim: points-wallet-backup
+    existingSecret: points-passphrase
   persistence:
     size: 100Gi
 explorer:

@@ -1,5 +1,6 @@
 # One of several organisations, with a validator and a follower. ./rensa validator-key creates such values and the Secrets.
 # The private keys of this list are public. Pass your own list with --set-file members.list=members.txt.
+# The sizes are those of docs/operate/sizing.md for a year at one payment per second.
 production: true
 genesis:
   existingConfigMap: points-genesis
@@ -15,10 +16,20 @@ node:
   validators:
     existingSecret: bank-validators
     ownAdminKeys: true
+  persistence:
+    size: 16Gi
 wallet:
   admin:
     existingSecret: bank-wallet
   masterSecret:
     existingSecret: bank-wallet
+  backup:
+    existingClaim: bank-wallet-backup
+    existingSecret: bank-passphrase
+  persistence:
+    size: 96Gi
+explorer:
+  persistence:
+    size: 63Gi
 backup:
   existingClaim: bank-backup

@@ -1,5 +1,7 @@
-# A network of permitted nodes with a certificate authority.
+# A network of permitted miners with a certificate authority.
 production: true
+allowUnsafe:
+  mining: true
 genesis:
   existingConfigMap: company-genesis
 image:
@@ -18,11 +20,21 @@ node:
     - 2f8bde4d1a07209355b4a7250a5c5128e88b84bddc619ab7cba8d569b240efe4
   config:
     rensa.discovery.exchange-enabled: false
+  persistence:
+    size: 16Gi
 wallet:
   admin:
     existingSecret: rensa-wallet-admin
   masterSecret:
     existingSecret: rensa-wallet
+  backup:
+    existingClaim: rensa-wallet-backup
+    existingSecret: rensa-passphrase
+  persistence:
+    size: 96Gi
+explorer:
+  persistence:
+    size: 63Gi
 networkPolicy:
   outsidePeers:
     - ipBlock:

@@ -1,4 +1,4 @@
-# Production: your own genesis, wallets and explorers on PostgreSQL, and the pages behind a gateway.
+# Production: your own genesis, wallets and explorers on PostgreSQL, and the wallet behind a gateway.
 production: true
 genesis:
   existingConfigMap: company-genesis
@@ -8,8 +8,9 @@ image:
     - name: registry
 node:
   replicas: 5
-  admin:
-    existingSecret: rensa-admin
+  validators:
+    existingSecret: rensa-validators
+    ownAdminKeys: true
   persistence:
     size: 100Gi
     storageClass: fast
@@ -26,6 +27,9 @@ wallet:
     existingSecret: rensa-wallet-admin
   masterSecret:
     existingSecret: rensa-wallet
+  backup:
+    existingClaim: rensa-wallet-backup
+    existingSecret: rensa-passphrase
   postgresql:
     enabled: true
     url: jdbc:postgresql://postgresql.databases:5432/rensa_wallet
@@ -36,8 +40,10 @@ explorer:
     enabled: true
     url: jdbc:postgresql://postgresql.databases:5432/rensa_explorer
     existingSecret: rensa-explorer-database
+backup:
+  existingClaim: rensa-backup
 networkPolicy:
-  explorerClients:
+  walletClients:
     - namespaceSelector:
         matchLabels:
           kubernetes.io/metadata.name: gateway
@@ -46,8 +52,9 @@ httpRoute:
   parentRefs:
     - name: public
       namespace: gateway
+      sectionName: https
   hosts:
-    explorer: chain.example.com
+    wallet: pay.example.com
 monitoring:
   serviceMonitor:
     labels:

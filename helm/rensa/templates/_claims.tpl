@@ -1,3 +1,13 @@
+{{/* The size of a volume. Production must choose it, and these are the sizes of other networks. Takes (list $ "wallet"). */}}
+{{- define "rensa.size" -}}
+{{- (index (first .).Values (last .)).persistence.size | default (get (dict "node" "10Gi" "wallet" "1Gi" "explorer" "5Gi") (last .)) }}
+{{- end }}
+
+{{/* The persistence of a component with that size, for fromJson. Takes the same. */}}
+{{- define "rensa.persistence" -}}
+{{- set (deepCopy (index (first .).Values (last .)).persistence) "size" (include "rensa.size" .) | toJson }}
+{{- end }}
+
 {{- define "rensa.claim" -}}
 accessModes: [ReadWriteOnce]
 resources:
@@ -14,7 +24,7 @@ A claim that the StatefulSet uses instead of creating one. Takes (dict "root" $ 
 */}}
 {{- define "rensa.nodeClaim" -}}
 {{- $ownSize := and (has .pod (include "rensa.keepAll" .root | fromJsonArray)) (include "rensa.allBlocksSize" .root) }}
-{{- $persistence := deepCopy .root.Values.node.persistence }}
+{{- $persistence := include "rensa.persistence" (list .root "node") | fromJson }}
 {{- with $ownSize }}{{ $_ := set $persistence "size" . }}{{ end -}}
 apiVersion: v1
 kind: PersistentVolumeClaim
@@ -38,7 +48,7 @@ spec:
 {{- define "rensa.serviceClaim" -}}
 {{- $values := index .root.Values .component }}
 {{- $name := printf "%s-%s" (include "rensa.fullname" .root) .component }}
-{{- $persistence := empty $values.postgresql.enabled | ternary $values.persistence dict }}
+{{- $persistence := empty $values.postgresql.enabled | ternary (include "rensa.persistence" (list .root .component) | fromJson) dict }}
 {{- /* After a move to PostgreSQL a kept claim stays in the release while it exists. Helm 3 cannot roll back to it otherwise. */}}
 {{- if and .isKept $values.postgresql.enabled }}
 {{- $claim := lookup "v1" "PersistentVolumeClaim" .root.Release.Namespace $name }}

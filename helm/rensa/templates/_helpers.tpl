@@ -135,6 +135,9 @@ Takes (dict "root" $ "component" "node" "set" (dict …)).
 {{- /* Not by merge, which takes false, 0 and "" for missing values. */}}
 {{- $all := deepCopy .set }}
 {{- range $key, $value := $more }}{{ if not (kindIs "invalid" $value) }}{{ $_ := set $all $key $value }}{{ end }}{{ end }}
+{{- /* The user's host names add to those of the chart's Service and routes. */}}
+{{- $hosts := "rensa.explorer.allowed-hosts" }}
+{{- if hasKey .set $hosts }}{{ $_ := set $all $hosts (list (get .set $hosts) (get $all $hosts) | compact | uniq | join ",") }}{{ end }}
 {{- /* A file that a variable names would otherwise win over the environment, whose ordinal is 300. */}}
 config_ordinal=290
 {{- range $key := keys $all | sortAlpha }}

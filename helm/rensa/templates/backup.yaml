@@ -136,7 +136,7 @@ spec:
 {{- if include "rensa.backupClaim" . }}
 {{- $name := include "rensa.fullname" . }}
 {{- $labels := include "rensa.labels" (dict "root" $ "component" "backup") }}
-{{- $scratch := dict "emptyDir" (dict "sizeLimit" .Values.node.persistence.size) }}
+{{- $scratch := dict "emptyDir" (dict "sizeLimit" (include "rensa.size" (list $ "node"))) }}
 {{- $allBlocks := $scratch }}
 {{- /* A machine's own disk is rarely that large. */}}
 {{- with include "rensa.allBlocksSize" . }}

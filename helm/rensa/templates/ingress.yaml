@@ -3,7 +3,7 @@
 {{- /* ingress-nginx has one protocol for all services of an Ingress, so those with TLS get their own. */}}
 {{- $hostsByScheme := dict "http" dict "https" dict }}
 {{- range $component, $host := include "rensa.routedHosts" (list . "ingress") | fromJson }}
-{{- $scheme := "http" }}
+{{- $scheme := include "rensa.signIn.scheme" $ }}
 {{- if hasKey $.Values.ingress.hosts $component }}{{ $scheme = include "rensa.apiScheme" (dict "root" $ "component" $component) }}{{ end }}
 {{- if $host }}{{ $_ := set (get $hostsByScheme $scheme) $component $host }}{{ end }}
 {{- end }}
@@ -19,6 +19,8 @@ metadata:
   annotations:
     {{- /* ingress-nginx refuses more than 1 MB by default. Without buffering, each service applies its own limits. */}}
     {{- $annotations := dict "nginx.ingress.kubernetes.io/proxy-body-size" "4g" "nginx.ingress.kubernetes.io/proxy-request-buffering" "off" }}
+    {{- /* A backup or a restore sends nothing until it ends, and the default is a minute. */}}
+    {{- $_ := set $annotations "nginx.ingress.kubernetes.io/proxy-read-timeout" "600" }}
     {{- if eq $scheme "https" }}{{ $_ := set $annotations "nginx.ingress.kubernetes.io/backend-protocol" "HTTPS" }}{{ end }}
     {{- /* The cookies of a session exceed the default of 4 KB. */}}
     {{- if or (hasKey $hosts "wallet-sign-in") (hasKey $hosts "explorer-sign-in") }}

@@ -17,6 +17,7 @@ data:
     quarkus.http.port=8070
     quarkus.management.host=0.0.0.0
     quarkus.management.port=9000
+    rensa.explorer.allowed-hosts=rensa-explorer,rensa-explorer.rensa,rensa-explorer.rensa.svc,rensa-explorer.rensa.svc.cluster.local
     rensa.explorer.data-dir=/var/lib/rensa/data
     rensa.explorer.dns-names=rensa-peers:8080
     rensa.explorer.nodes=

@@ -32,7 +32,7 @@ spec:
         app.kubernetes.io/part-of: rensa
         app.kubernetes.io/version: 0.9.0-SNAPSHOT
       annotations:
-        checksum/config: 23fb9a4f3ca67b50586bdcdc595d26b15c13e0261b2b287eb258d2d3bd03815b
+        checksum/config: b11e8eca93ca249848e566a4ddb6173883b0eb319b2d84ebaa114fc00cc8c44f
     spec:
       serviceAccountName: rensa
       automountServiceAccountToken: false

@@ -8,6 +8,11 @@
   "rensa.explorer.nodes" "" }}
 {{- include "rensa.nodeSources" (dict "root" . "set" $set "component" "explorer") }}
 {{- with include "rensa.pageUrl" (dict "root" . "component" "wallet") }}{{ $_ := set $set "rensa.explorer.wallet-url" . }}{{ end }}
+{{- $service := printf "%s-explorer" (include "rensa.fullname" .) }}
+{{- $inNamespace := printf "%s.%s" $service .Release.Namespace }}
+{{- $hosts := list $service $inNamespace (printf "%s.svc" $inNamespace) (printf "%s.svc.cluster.local" $inNamespace) }}
+{{- range list .Values.ingress .Values.httpRoute }}{{ if .enabled }}{{ $hosts = append $hosts .hosts.explorer }}{{ end }}{{ end }}
+{{- $_ := set $set "rensa.explorer.allowed-hosts" (compact $hosts | uniq | join ",") }}
 {{- include "rensa.signIn.settings" (dict "root" . "set" $set "component" "explorer") }}
 {{- include "rensa.tlsSettings" (dict "set" $set "values" .Values.explorer) }}
 {{- include "rensa.postgresqlSettings" (dict "set" $set "component" "explorer" "values" .Values.explorer) }}

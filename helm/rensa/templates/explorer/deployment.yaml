@@ -103,7 +103,7 @@ spec:
             claimName: {{ default $name .Values.explorer.persistence.existingClaim }}
           {{- else }}
           emptyDir:
-            sizeLimit: {{ .Values.explorer.persistence.size }}
+            sizeLimit: {{ include "rensa.size" (list . "explorer") }}
           {{- end }}
         {{- with include "rensa.tlsSecret" .Values.explorer }}
         - name: rensa-tls

@@ -224,4 +224,4 @@ spec:
         labels:
           {{- include "rensa.selector" (dict "root" $ "component" "node") | nindent 10 }}
       spec:
-        {{- include "rensa.claim" .Values.node.persistence | nindent 8 }}
+        {{- include "rensa.claim" (include "rensa.persistence" (list . "node") | fromJson) | nindent 8 }}

@@ -12,6 +12,15 @@
 {{- get (include "rensa.signIn.hosts" .root | fromJson) .component }}
 {{- end }}
 
+{{/* The host of the other page, whose session a sign-out ends too. Takes the same. */}}
+{{- define "rensa.signIn.otherHost" -}}
+{{- omit (include "rensa.signIn.hosts" .root | fromJson) .component | values | join "" }}
+{{- end }}
+
+{{- define "rensa.signIn.scheme" -}}
+{{- empty .Values.signIn.tlsSecret | ternary "http" "https" }}
+{{- end }}
+
 {{/* The hosts of .Values.ingress or .Values.httpRoute with those for people, by Service, for fromJson. Takes (list $ "ingress"). */}}
 {{- define "rensa.routedHosts" -}}
 {{- $hosts := deepCopy (index (first .).Values (last .)).hosts }}
@@ -32,6 +41,7 @@
 {{- $values := $.root.Values }}
 {{- $_ := set $.set (printf "rensa.%s.sign-in.host" $.component) . }}
 {{- $_ := set $.set (printf "rensa.%s.sign-in.sign-out-url" $.component) $values.signIn.signOutUrl }}
+{{- with include "rensa.signIn.otherHost" $ }}{{ $_ := set $.set (printf "rensa.%s.sign-in.other-host" $.component) . }}{{ end }}
 {{- /* A call carries the ID token, and cookies with all tokens. */}}
 {{- $_ := set $.set "quarkus.http.limits.max-header-size" "64K" }}
 {{- if eq $.component "wallet" }}
@@ -53,10 +63,13 @@
 {{- end }}
 {{- end }}
 
-{{/* Quarkus reads a slash as a step into the claim, unless the name is in quotes. The proxy reads a dot so. */}}
+{{/*
+The proxy tries the claim's whole name, and then reads each dot as a step into it. Quarkus gets both paths. It reads a slash as a
+step, unless the name is in quotes.
+*/}}
 {{- define "rensa.signIn.claimPath" -}}
 {{- $claim := .Values.signIn.rolesClaim }}
-{{- contains "/" $claim | ternary (quote $claim) (replace "." "/" $claim) }}
+{{- contains "/" $claim | ternary (quote $claim) (list $claim (replace "." "/" $claim) | uniq | join ",") }}
 {{- end }}
 
 {{/* The Secret with the provider's authority, if the wallet needs it. */}}

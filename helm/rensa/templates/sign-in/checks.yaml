@@ -39,7 +39,9 @@
 {{- if $hosts.wallet }}
 {{- range $setting, $needed := dict "tenant-enabled" "true" "auth-server-url" $v.signIn.issuer "token.audience" $v.signIn.clientId "roles.role-claim-path" (include "rensa.signIn.claimPath" .) }}
 {{- $given := include "rensa.override" (list $ "wallet" (printf "quarkus.oidc.%s" $setting)) | fromJson }}
-{{- if and (hasKey $given "value") (not (has $needed (splitList "," $given.value))) }}
+{{- $isIncluded := not (hasKey $given "value") }}
+{{- range splitList "," $needed }}{{ if has . (splitList "," (get $given "value")) }}{{ $isIncluded = true }}{{ end }}{{ end }}
+{{- if not $isIncluded }}
 {{- fail (printf "%s would refuse people who sign in: remove it, or let it include %s." $given.where $needed) }}
 {{- end }}
 {{- end }}

@@ -20,16 +20,22 @@ data:
 {{- $authorities := dict }}
 {{- with $signIn.authoritySecret }}{{ $_ := set $authorities "provider" . }}{{ end }}
 {{- with include "rensa.tlsSecret" $serviceValues }}{{ $_ := set $authorities "service" . }}{{ end }}
+{{- $scheme := include "rensa.signIn.scheme" $ }}
+{{- $afterSignOut := list (urlParse $signIn.signOutUrl).host (include "rensa.signIn.otherHost" (dict "root" $ "component" $service)) }}
 {{- $variables := dict
-  "HTTP_ADDRESS" ":4180"
+  (printf "%s_ADDRESS" (upper $scheme)) ":4180"
   "OIDC_ISSUER_URL" $signIn.issuer
   "CLIENT_ID" $signIn.clientId
-  "WHITELIST_DOMAINS" (urlParse $signIn.signOutUrl).host
+  "WHITELIST_DOMAINS" (compact $afterSignOut | join ",")
   "REDIRECT_URL" (printf "https://%s/oauth2/callback" $host)
   "OIDC_GROUPS_CLAIM" $signIn.rolesClaim
   "ALLOWED_GROUPS" (get ($signIn.groups | default dict) $service | required (printf "signIn.groups.%s is empty, which would admit everybody: name a role." $service) | join ",")
   "UPSTREAMS" (printf "%s://%s-%s:%d" (include "rensa.scheme" $serviceValues) (include "rensa.fullname" $) $service (eq $service "wallet" | ternary 8090 8070))
   "API_ROUTES" (eq $service "wallet" | ternary "^/[^?q]" "^/(api|assets|webjars|_static)/") }}
+{{- if $signIn.tlsSecret }}
+{{- $_ := set $variables "TLS_CERT_FILE" "/etc/rensa/tls/tls.crt" }}
+{{- $_ := set $variables "TLS_KEY_FILE" "/etc/rensa/tls/tls.key" }}
+{{- end }}
 {{- range $signIn.extraEnv }}
 {{- if hasKey $variables (trimPrefix "OAUTH2_PROXY_" .name) }}
 {{- fail (printf "%s in signIn.extraEnv is already set: remove it, and use the chart's own value." .name) }}
@@ -90,11 +96,13 @@ spec:
             httpGet:
               path: /ready
               port: http
+              scheme: {{ upper $scheme }}
             periodSeconds: 2
           livenessProbe:
             httpGet:
               path: /ping
               port: http
+              scheme: {{ upper $scheme }}
             failureThreshold: 6
           {{- include "rensa.drain" $ | nindent 10 }}
           resources:
@@ -108,10 +116,21 @@ spec:
               mountPath: /etc/rensa/authorities
               readOnly: true
             {{- end }}
+            {{- if $signIn.tlsSecret }}
+            - name: tls
+              mountPath: /etc/rensa/tls
+              readOnly: true
+            {{- end }}
       volumes:
         - name: config
           configMap:
             name: {{ include "rensa.fullname" $ }}-sign-in
+        {{- with $signIn.tlsSecret }}
+        - name: tls
+          secret:
+            secretName: {{ . }}
+            defaultMode: 0440
+        {{- end }}
         {{- with $authorities }}
         - name: authorities
           projected:
@@ -137,5 +156,5 @@ spec:
     - name: http
       port: 4180
       targetPort: http
-      appProtocol: http
+      appProtocol: {{ $scheme }}
 {{- end }}

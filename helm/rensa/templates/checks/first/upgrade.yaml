@@ -1,11 +1,25 @@
 {{- /*
-Refuses what an upgrade from an older chart brings along. Renders nothing. Helm renders the deepest folder first, so this message
-comes before the errors of templates that miss a value.
+Refuses missing sections, and what an upgrade from an older chart brings along. Renders nothing. Helm renders the deepest folder
+first, so these messages come before the errors of templates that miss a value.
 */ -}}
 {{- $page := "See docs/operate/upgrades.md#upgrade-to-09." }}
-{{- /* The defaults of the charts 0.4 to 0.8 have node.tls.required, and earlier ones lack signIn. */}}
-{{- if or (not (kindIs "invalid" .Values.node.tls.required)) (not (.Values.signIn).proxyImage) }}
+{{- /* The defaults of the charts 0.4 to 0.8 have node.tls.required, and earlier ones lack sections. */}}
+{{- if not (kindIs "invalid" ((.Values.node).tls).required) }}
 {{- fail (printf "These are the values of an older chart. Use --reset-then-reuse-values instead of --reuse-values. If you have set node.tls.required, delete it from your values or add --set node.tls.required=null, because every link uses TLS. %s" $page) }}
+{{- end }}
+{{- range $path := list
+  "allowUnsafe" "lab" "genesis" "members" "members.service" "image" "security" "serviceAccount" "node" "node.image"
+  "node.discovery" "node.discovery.dns" "node.discovery.probe" "node.history" "node.sync" "node.mining" "node.admin" "node.tls"
+  "node.apiTls" "node.validators" "node.persistence" "node.service" "wallet" "wallet.image" "wallet.tls" "wallet.admin"
+  "wallet.backup" "wallet.masterSecret" "wallet.postgresql" "wallet.persistence" "wallet.service" "explorer" "explorer.image"
+  "explorer.tls" "explorer.admin" "explorer.postgresql" "explorer.persistence" "explorer.service" "backup" "networkPolicy"
+  "ingress" "ingress.hosts" "httpRoute" "httpRoute.hosts" "signIn" "signIn.hosts" "monitoring" "monitoring.serviceMonitor"
+  "monitoring.rules" "monitoring.dashboards" "tests" }}
+{{- $section := $.Values }}
+{{- range splitList "." $path }}{{ $section = index $section . }}{{ end }}
+{{- if kindIs "invalid" $section }}
+{{- fail (printf "The section %s is null or missing. Leave it out of your values to get its defaults. Do you upgrade from an older chart? Use --reset-then-reuse-values instead of --reuse-values. %s" $path $page) }}
+{{- end }}
 {{- end }}
 {{- range list
   (list "node" "rensa.peer.tls.required" "Delete it, because every link uses TLS.")

@@ -1,5 +1,7 @@
 # The values of this cluster, for both releases. ./rensa genesis adds the genesis, the Secrets and production: true.
 node:
+  persistence:
+    size: 10Gi
   tls:
     existingSecret: peers-tls
   # All pods share a few cores here, on which the optimising compiler would delay every start.

@@ -6,6 +6,7 @@ import dev.rensa.cli.terminal.CommandFailure;
 import dev.rensa.cli.terminal.Display;
 import dev.rensa.cli.terminal.ExitStatus;
 import dev.rensa.cli.terminal.Terminal;
+import dev.rensa.cli.terminal.Typos;
 import dev.rensa.cli.terminal.UserFiles;
 import dev.rensa.transport.ServiceRoute;
 import java.io.BufferedOutputStream;
@@ -24,11 +25,13 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.UnmatchedArgumentException;
 
 /** The command line. {@code ./rensa} calls it, and docs/build/cli.md describes it. */
@@ -43,8 +46,14 @@ public final class RensaCli {
 
     private final Terminal terminal;
     private final WalletSession session;
+    private final BooleanSupplier writesToPipe;
 
     RensaCli(Terminal terminal) {
+        this(terminal, () -> false);
+    }
+
+    RensaCli(Terminal terminal, BooleanSupplier writesToPipe) {
+        this.writesToPipe = writesToPipe;
         this.terminal = terminal;
         this.session = new WalletSession(terminal);
     }
@@ -63,15 +72,17 @@ public final class RensaCli {
                 System.getenv(),
                 watched);
         // An orderly exit would wait a third of a second for the HTTP client's thread.
-        Runtime.getRuntime().halt(new RensaCli(terminal).run(List.of(arguments)));
+        Runtime.getRuntime().halt(new RensaCli(terminal, EarlyReader::isOutputAPipe).run(List.of(arguments)));
     }
 
     /** Runs one command, and returns its exit status. */
     int run(List<String> arguments) {
         List<String> words = commandFirst(arguments);
         try {
-            execute(words);
-            terminal.requireWritten();
+            ParseResult command = execute(words);
+            if (terminal.hasLostOutput() && !(EarlyReader.onlyReads(command) && writesToPipe.getAsBoolean())) {
+                terminal.requireWritten();
+            }
             return ExitStatus.DONE.number();
         } catch (RuntimeException e) {
             if (arguments.contains("--json")) {
@@ -103,7 +114,7 @@ public final class RensaCli {
         };
     }
 
-    private void execute(List<String> words) {
+    private ParseResult execute(List<String> words) {
         if (words.stream().anyMatch(word -> word.indexOf('\uFFFD') >= 0)) {
             throw CommandFailure.usage("An argument has characters that this locale cannot read. Set LC_ALL=C.UTF-8.");
         }
@@ -118,7 +129,9 @@ public final class RensaCli {
             }
             words.add(1, command.getSubcommands().containsKey("list") ? "list" : "--help");
         }
-        new CommandLine.RunLast().execute(root.parseArgs(words.toArray(String[]::new)));
+        ParseResult parsed = root.parseArgs(words.toArray(String[]::new));
+        new CommandLine.RunLast().execute(parsed);
+        return parsed;
     }
 
     /** Lets common options stand before the command, and turns {@code help pay} into {@code pay --help}. */

@@ -17,6 +17,10 @@ record CliRun(int status, String err) {
     }
 
     static CliRun of(String line, Map<String, String> environment, String input, OutputStream out) {
+        return of(line, environment, input, out, false);
+    }
+
+    static CliRun of(String line, Map<String, String> environment, String input, OutputStream out, boolean isPipe) {
         ByteArrayOutputStream err = new ByteArrayOutputStream();
         Terminal terminal = new Terminal(
                 new ByteArrayInputStream(input.getBytes(StandardCharsets.UTF_8)),
@@ -24,7 +28,7 @@ record CliRun(int status, String err) {
                 new PrintStream(err, true, StandardCharsets.UTF_8),
                 environment,
                 false);
-        int status = new RensaCli(terminal).run(List.of(line.split(" ")));
+        int status = new RensaCli(terminal, () -> isPipe).run(List.of(line.split(" ")));
         return new CliRun(status, err.toString(StandardCharsets.UTF_8));
     }
 }

@@ -66,6 +66,12 @@ class OutputTest {
         assertThat(run.status()).isEqualTo(7);
     }
 
+    @ParameterizedTest
+    @CsvSource({"--help, 0", "contact list --json, 0", "receipt p1, 0", "key revoke till, 7"})
+    void shouldLetAReaderEndEarlyIfTheCommandChangesNothing(String line, int status) {
+        assertThat(CliRun.of(line, environment, "", FULL_DISK, true).status()).isEqualTo(status);
+    }
+
     @Test
     void shouldSayWhatWasDone() {
         assertThat(CliRun.of("key revoke till --json", environment, "", FULL_DISK)

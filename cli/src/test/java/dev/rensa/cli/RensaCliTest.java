@@ -81,6 +81,13 @@ class RensaCliTest {
     }
 
     @Test
+    void shouldListTheLabelOfAWalletWithoutAReference() {
+        wallet.on("GET /wallets", "{'wallets':[{'id':'t','label':'Till','address':'rns1ptill','accounts':[]}]}");
+
+        assertThat(run("wallet list").out()).containsPattern("Till +Till +rns1ptill");
+    }
+
+    @Test
     void shouldIssueFromTheIssuersAccount() {
         wallet.on("POST /wallets/c/operations", PAYMENT.formatted("final"));
 
@@ -139,6 +146,9 @@ class RensaCliTest {
         pay 0 --from cafe --to hanako            | 2 | '0' is not an amount
         pay 0.000000001 --from cafe --to hanako  | 2 | at most 8 decimals
         pay 1 --from cafe --to hanko             | 2 | no wallet or contact 'hanko'. Did you mean hanako?
+        pay 1 --from cafe --to hiroshi           | 2 | 'hiroshi'. `rensa wallet list` shows the names.
+        pay 1 --from cafe --to hanako2           | 2 | 'hanako2'. `rensa wallet list` shows the names.
+        pay 1 --from cafe --to rns1pdcl4cflrukxd | 2 | begins like an address
         pay 1 --from cafe                        | 2 | --to=NAME'. See `rensa pay --help`.
         balance cafe --api-key=hunter2           | 2 | no option '--api-key'; keys come from RENSA_API_KEY
         issue 1.5 POINT --to hanako              | 2 | POINT has no decimals

@@ -34,12 +34,16 @@ function heard(type, data) {
 
 function open() {
   source = new EventSource(addressOf(`api/events?types=${[...types].join(",")}`));
+  let wasOpen = false;
   source.addEventListener("open", () => {
+    wasOpen = true;
     show(false);
     heard("connected", {});
   });
   source.addEventListener("error", () => {
-    show(true);
+    // The explorer ends each stream after two minutes, so only a failed attempt means a loss.
+    show(!wasOpen);
+    wasOpen = false;
     // The browser comes back by itself unless it was refused.
     if (source.readyState === EventSource.CLOSED) {
       setTimeout(open, retryMillis);

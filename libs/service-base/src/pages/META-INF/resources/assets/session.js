@@ -42,12 +42,31 @@ export async function showSession() {
  * Reloads the page, so that the proxy leads to the provider. The provider's form drops the URL's fragment, so the tab
  * keeps it.
  *
+ * A page without the focus only closes. The person may be signing out in another tab, and the provider would begin a
+ * new session until its own has ended.
+ *
  * @returns {void}
  */
 export function signInAgain() {
   if (isSignedIn && Date.now() - leftAtMillis > LEAVING_MILLIS) {
     leftAtMillis = Date.now();
     sessionStorage.setItem(PLACE, location.hash);
-    location.reload();
+    if (document.hasFocus()) {
+      location.reload();
+    } else {
+      closeUntilFocus();
+    }
   }
+}
+
+/** @returns {void} */
+function closeUntilFocus() {
+  leftAtMillis = Number.POSITIVE_INFINITY;
+  for (const part of document.body.children) {
+    part.setAttribute("hidden", "");
+  }
+  const notice = document.createElement("p");
+  notice.textContent = signOut?.dataset.ended ?? "";
+  document.body.append(notice);
+  addEventListener("focus", () => location.reload(), { once: true });
 }

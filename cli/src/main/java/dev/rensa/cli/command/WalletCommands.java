@@ -201,10 +201,7 @@ public final class WalletCommands {
         WalletDirectory directory = session.rensa().wallets();
         List<RensaWallet> wallets = listing.take((prefix == null ? directory.list() : directory.search(prefix)).all());
         TextTable table = new TextTable().row("NAME", "LABEL", "ADDRESS");
-        wallets.forEach(wallet -> table.row(
-                NameBook.of(wallet),
-                wallet.label().equals(NameBook.of(wallet)) ? "" : wallet.label(),
-                wallet.address()));
+        wallets.forEach(wallet -> table.row(NameBook.of(wallet), wallet.label(), wallet.address()));
         listing.show("wallets", wallets.stream().map(RensaWallet::json).toList(), table, session.terminal());
     }
 

@@ -3,6 +3,7 @@ package dev.rensa.cli.session;
 import dev.rensa.cli.terminal.CommandFailure;
 import dev.rensa.cli.terminal.ExitStatus;
 import dev.rensa.cli.terminal.TextTable;
+import dev.rensa.cli.terminal.Typos;
 import dev.rensa.client.RensaWallet;
 import dev.rensa.client.WalletDirectory;
 import dev.rensa.client.error.RefusalException;
@@ -23,6 +24,7 @@ import org.jspecify.annotations.Nullable;
 public final class NameBook {
 
     private static final Pattern ADDRESS = Pattern.compile("(?i)[a-z0-9]{1,30}1[a-z0-9]{50,70}");
+    private static final Pattern PART_OF_ADDRESS = Pattern.compile("(?is)\\W*[a-z0-9]{1,30}1p[a-z0-9]{10}.*");
     private static final Pattern ID = Pattern.compile("[0-9a-f]{8}(-?[0-9a-f]{4}){3}-?[0-9a-f]{12}");
     private static final int MAX_LISTED = 10;
 
@@ -68,7 +70,7 @@ public final class NameBook {
                             + session.terminal().command("wallet list")
                             + " shows them. The explorer shows what any address has.");
         }
-        RensaWallet wallet = found.stream().findFirst().orElseThrow(() -> unknown("wallet", name));
+        RensaWallet wallet = found.stream().findFirst().orElseThrow(() -> unknown("wallet", name, Stream.empty()));
         wallet.addresses().forEach(address -> names.put(address, of(wallet)));
         return wallet;
     }
@@ -160,7 +162,16 @@ public final class NameBook {
         if (found.size() > 1) {
             throw ambiguous(name, wallets, saved);
         }
-        String address = found.stream().findFirst().orElseThrow(() -> unknown("wallet or contact", name));
+        if (found.isEmpty() && PART_OF_ADDRESS.matcher(name).matches()) {
+            throw new CommandFailure(
+                    ExitStatus.USAGE,
+                    "invalid-address",
+                    "'" + name + "' begins like an address, but is incomplete or has other characters. Copy it again.");
+        }
+        String address = found.stream()
+                .findFirst()
+                .orElseThrow(() ->
+                        unknown("wallet or contact", name, contacts().stream().map(SavedContact::name)));
         names.put(address, name);
         return address;
     }
@@ -183,10 +194,14 @@ public final class NameBook {
                 .listing(table.lines());
     }
 
-    private CommandFailure unknown(String what, String name) {
+    private CommandFailure unknown(String what, String name, Stream<String> others) {
         String beginning = name.strip().substring(0, name.strip().offsetByCodePoints(0, 1));
-        List<String> similar = session.rensa().wallets().search(beginning).items().stream()
-                .map(NameBook::of)
+        Stream<String> known = session.rensa().wallets().search(beginning).items().stream()
+                .flatMap(wallet -> Stream.of(of(wallet), wallet.label())
+                        .filter(it -> Typos.mayMean(name, it))
+                        .limit(1));
+        List<String> similar = Stream.concat(known, others.filter(it -> Typos.mayMean(name, it)))
+                .distinct()
                 .toList();
         String hint = similar.isEmpty() || similar.size() > MAX_LISTED
                 ? session.terminal().command("wallet list") + " shows the names."

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * Who may make administrative calls.
  *
  * @param key required of callers; without one only local callers are accepted
- * @param allowedHosts additional host names that local clients may use, in lower case
+ * @param allowedHosts the host names under which the explorer answers, in lower case
  */
 public record AdminSettings(Optional<String> key, Set<String> allowedHosts) {
 

@@ -7,7 +7,7 @@ import jakarta.ws.rs.core.Request;
 import jakarta.ws.rs.core.Response;
 import java.util.function.Supplier;
 
-/** Answers that a browser or a proxy need not fetch twice. */
+/** Answers that a browser need not fetch twice. */
 final class Cached {
 
     private Cached() {}
@@ -18,7 +18,7 @@ final class Cached {
         Response.ResponseBuilder known = request.evaluatePreconditions(tag);
         Response.ResponseBuilder response = known != null ? known : Response.ok(answer.get());
         return response.tag(tag)
-                .header(HttpHeaders.CACHE_CONTROL, "public, max-age=31536000, immutable")
+                .header(HttpHeaders.CACHE_CONTROL, "private, max-age=31536000, immutable")
                 .build();
     }
 
@@ -28,6 +28,7 @@ final class Cached {
         Response.ResponseBuilder known = request.evaluatePreconditions(tag);
         CacheControl ask = new CacheControl();
         ask.setNoCache(true);
+        ask.setPrivate(true);
         return (known != null ? known : Response.ok(answer.get()))
                 .tag(tag)
                 .cacheControl(ask)

@@ -47,7 +47,7 @@ public class EventsResource {
     @Produces(MediaType.SERVER_SENT_EVENTS)
     @APIResponse(
             responseCode = "200",
-            description = "Events, until the client disconnects",
+            description = "Events for two minutes. Then reconnect with `Last-Event-ID`",
             content =
                     @Content(
                             mediaType = MediaType.SERVER_SENT_EVENTS,

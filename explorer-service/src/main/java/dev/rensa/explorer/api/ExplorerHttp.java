@@ -21,6 +21,7 @@ import dev.rensa.service.http.StatusProblems;
 import dev.rensa.service.http.StrictJson;
 import dev.rensa.service.origin.CrossOrigins;
 import dev.rensa.service.origin.RequestOrigin;
+import dev.rensa.service.origin.SignInProxy;
 import io.quarkus.vertx.http.HttpServerStart;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
@@ -54,11 +55,19 @@ class ExplorerHttp implements HttpRules {
         this.admin = admin;
     }
 
-    void guardAgainstRebinding(@Observes Router router) {
-        HostCheck check = new HostCheck(admin.get());
+    /** The ledger may be private, so neither foreign pages nor shared caches get an answer. */
+    void keepPrivate(@Observes Router router, SignInProxy signIn) {
+        HostCheck hosts = new HostCheck(admin.get().allowedHosts());
         router.route().order(MethodGuard.ORDER + 1).handler(context -> {
-            HttpServerRequest request = context.request();
-            check.refusal(RequestOrigin.of(request), request.getHeader(HttpHeaders.CONNECTION))
+            RequestOrigin origin = RequestOrigin.of(context.request());
+            signIn.keepFromCaches(origin, context);
+            context.addHeadersEndHandler(_ -> {
+                if (!context.response().headers().contains(HttpHeaders.CACHE_CONTROL)) {
+                    context.response().headers().set(HttpHeaders.CACHE_CONTROL, "private, no-cache");
+                }
+            });
+            hosts.refusal(origin)
+                    .or(() -> signIn.refusal(origin))
                     .ifPresentOrElse(problem -> ProblemResponses.send(context, problem), context::next);
         });
     }

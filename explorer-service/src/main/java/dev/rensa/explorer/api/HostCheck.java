@@ -1,44 +1,35 @@
 package dev.rensa.explorer.api;
 
+import dev.rensa.service.http.HttpProblem;
 import dev.rensa.service.http.ProblemException;
-import dev.rensa.service.origin.BrowserGuard;
 import dev.rensa.service.origin.RequestOrigin;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
+import java.util.Set;
 
 /**
- * Keeps a web page from reading the explorer through a browser on its machine (DNS rebinding).
+ * Lets the explorer answer only under known host names. It needs no key, so a foreign web page could otherwise point
+ * its own name at the explorer, and read the ledger through a visitor's browser (DNS rebinding).
  *
- * <p>Unlike node and wallet, the explorer lets a proxy on its machine pass on any host name, because released
- * installations rely on that. A proxy adds a header, or its operator has set the admin key. A page can add that header
- * too. But it cannot change {@code Host} and {@code Connection}, so these two headers decide first.
+ * <p>Unlike node and wallet, it checks calls from other machines too. A proxy or a container's published port would
+ * otherwise let such a page pass.
+ *
+ * @param names in lower case; one that begins with {@code *.} stands for all names below it
  */
-final class HostCheck {
+record HostCheck(Set<String> names) {
 
-    private final BrowserGuard guard;
-    private final boolean hasAdminKey;
-
-    HostCheck(AdminSettings admin) {
-        guard = new BrowserGuard(admin.allowedHosts(), "rensa.explorer.allowed-hosts", true);
-        hasAdminKey = admin.key().isPresent();
-    }
-
-    /**
-     * The problem of a call that a foreign page may have made.
-     *
-     * @param connection the header {@code Connection}
-     */
-    Optional<ProblemException> refusal(RequestOrigin origin, @Nullable String connection) {
-        boolean throughProxy = !mayBeDirect(origin, connection) && (origin.forwarded() || hasAdminKey);
-        return throughProxy ? Optional.empty() : guard.refusal(origin, true);
-    }
-
-    /**
-     * A browser names the port, and sends {@code Connection}. Most proxies remove that header (RFC 9110, 7.6.1).
-     * Apache httpd adds its own, but usually serves a standard port, which {@code Host} omits.
-     */
-    private static boolean mayBeDirect(RequestOrigin origin, @Nullable String connection) {
-        boolean namesPort = !origin.hostName().equalsIgnoreCase(origin.host());
-        return namesPort && "keep-alive".equalsIgnoreCase(connection);
+    /** The problem of a call that a foreign page may have made. */
+    Optional<ProblemException> refusal(RequestOrigin origin) {
+        String host = origin.hostName();
+        boolean isKnown = host.isEmpty()
+                || host.equals("localhost")
+                || origin.namesAddress()
+                || names.stream()
+                        .anyMatch(name -> name.startsWith("*.") ? host.endsWith(name.substring(1)) : host.equals(name));
+        return isKnown
+                ? Optional.empty()
+                : Optional.of(new ProblemException(
+                        HttpProblem.FOREIGN_ORIGIN,
+                        "the explorer does not know the name in this call's Host header: use localhost or an IP"
+                                + " address, or add the name to rensa.explorer.allowed-hosts"));
     }
 }

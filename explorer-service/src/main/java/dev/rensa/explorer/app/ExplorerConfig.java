@@ -75,7 +75,10 @@ public interface ExplorerConfig {
      */
     Optional<String> adminKey();
 
-    /** Host names under which a proxy on the same machine, or a sidecar in the same pod, forwards calls. */
+    /**
+     * Host names under which clients and proxies call the explorer, such as {@code explorer.example} or
+     * {@code *.example}. It always answers under {@code localhost}, IP addresses and {@code sign-in.host}.
+     */
     Optional<Set<String>> allowedHosts();
 
     Lab lab();
@@ -139,6 +142,9 @@ public interface ExplorerConfig {
 
         /** Host at which people sign in through oauth2-proxy, with its port unless that is 443. */
         Optional<String> host();
+
+        /** The wallet's {@code sign-in.host}. A sign-out then ends the session there too. */
+        Optional<String> otherHost();
 
         /** The provider's {@code end_session_endpoint}, to which the page leads after a sign-out. */
         Optional<String> signOutUrl();

@@ -15,7 +15,11 @@ public final class ExplorerConfigChecks implements SmallRyeConfigBuilderCustomiz
     }
 
     private static void check(ExplorerConfig config, SettingChecks checks) {
-        new SignInProxy(config.signIn().host(), config.signIn().signOutUrl()).check(checks);
+        new SignInProxy(
+                        config.signIn().host(),
+                        config.signIn().otherHost(),
+                        config.signIn().signOutUrl())
+                .check(checks);
         // A lease must outlast the normal pauses of the process.
         checks.atLeast("lease", config.lease(), Duration.ofSeconds(2));
         checks.inRange("passports", config.passports(), 0, 1_000_000);

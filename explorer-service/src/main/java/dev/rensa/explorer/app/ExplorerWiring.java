@@ -67,6 +67,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.flywaydb.core.Flyway;
 import org.jboss.logging.Logger;
 
@@ -153,7 +154,10 @@ class ExplorerWiring {
     @Produces
     @Singleton
     SignInProxy signInProxy(ExplorerConfig config) {
-        return new SignInProxy(config.signIn().host(), config.signIn().signOutUrl());
+        return new SignInProxy(
+                config.signIn().host(),
+                config.signIn().otherHost(),
+                config.signIn().signOutUrl());
     }
 
     @Produces
@@ -194,9 +198,10 @@ class ExplorerWiring {
     @Produces
     @Singleton
     AdminSettings admin(ExplorerConfig config) {
+        Stream<String> ofSignIn = config.signIn().host().map(host -> host.replaceFirst(":[0-9]+$", "")).stream();
         return new AdminSettings(
                 config.adminKey(),
-                config.allowedHosts().orElse(Set.of()).stream()
+                Stream.concat(config.allowedHosts().orElse(Set.of()).stream(), ofSignIn)
                         .map(host -> host.toLowerCase(Locale.ROOT))
                         .collect(Collectors.toUnmodifiableSet()));
     }

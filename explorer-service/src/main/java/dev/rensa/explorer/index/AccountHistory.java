@@ -3,11 +3,13 @@ package dev.rensa.explorer.index;
 import dev.rensa.explorer.index.AccountEntry.Reward;
 import dev.rensa.explorer.index.AccountEntry.Transfer;
 import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.protocol.transaction.AssetTransaction;
 import dev.rensa.service.database.Database;
 import dev.rensa.service.database.DatabaseException;
 import dev.rensa.service.database.Sql;
 import jakarta.inject.Singleton;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -20,14 +22,20 @@ import java.util.stream.Stream;
 @Singleton
 public final class AccountHistory {
 
+    /** A position before all entries. */
+    public static final long START = -1;
+
     /** A position after all current and future entries. */
     public static final long END = Long.MAX_VALUE;
 
     private static final String REWARDS = "SELECT " + Rows.BLOCK_COLUMNS
             + ", subsidy + fees AS reward FROM block WHERE miner = ? AND height >= ? AND height < ? ORDER BY height ";
 
-    /** Entries that a past balance reads at once. */
-    private static final int PAGE = 1_000;
+    /** Entries to read at once. Each can have a hundred operations, so these take a few megabytes at most. */
+    public static final int PAGE = 100;
+
+    /** An account's newest entries end once they have this many operations. */
+    private static final int MAX_OPERATIONS = 20_000;
 
     private final Database database;
 
@@ -43,7 +51,10 @@ public final class AccountHistory {
      * @param before place of the last entry of the previous page; {@link #END} for the first page
      */
     public Page page(PublicKey key, EntryFilter filter, long before, int limit) {
-        List<Placed> placed = database.snapshot(sql -> entries(sql, key, filter, before, limit));
+        return pageOf(database.snapshot(sql -> entries(sql, key, filter, before, limit)));
+    }
+
+    private static Page pageOf(List<Placed> placed) {
         return new Page(
                 placed.stream().map(Placed::entry).toList(),
                 placed.isEmpty() ? END : placed.getLast().place());
@@ -58,30 +69,46 @@ public final class AccountHistory {
             if (height.isEmpty() || found.isEmpty()) {
                 return Optional.empty();
             }
-            List<AccountEntry> entries = entries(sql, key, EntryFilter.COINS, END, limit + 1).stream()
-                    .map(Placed::entry)
-                    .toList();
+            List<AccountEntry> entries = new ArrayList<>();
+            long before = END;
+            int operations = 0;
+            boolean hasMore = true;
+            while (hasMore && entries.size() <= limit && operations < MAX_OPERATIONS) {
+                Page page = pageOf(entries(sql, key, EntryFilter.COINS, before, PAGE));
+                entries.addAll(page.entries());
+                operations += page.entries().stream()
+                        .mapToInt(AccountHistory::operations)
+                        .sum();
+                before = page.last();
+                hasMore = page.entries().size() == PAGE;
+            }
             return Optional.of(new Account(
                     found.getFirst(),
                     height.getFirst(),
                     entries.stream().limit(limit).toList(),
-                    entries.size() <= limit && sql.number(ChainQueries.OLDEST) == 0));
+                    !hasMore && entries.size() <= limit && sql.number(ChainQueries.OLDEST) == 0));
         });
     }
 
-    /** Entries that may have changed a balance, oldest first. The limit is exceeded to complete the last block. */
-    public List<AccountEntry> oldestChanges(PublicKey key, EntryFilter filter, int limit) {
-        return database.snapshot(sql -> {
-            List<AccountEntry> first = oldest(sql, key, filter, limit);
-            if (first.size() < limit) {
-                return first;
-            }
-            long last = first.getLast().height();
-            return Stream.concat(
-                            first.stream().filter(entry -> entry.height() < last),
-                            oldest(sql, key, filter.between(last, last), Integer.MAX_VALUE).stream())
-                    .toList();
-        });
+    private static int operations(AccountEntry entry) {
+        return entry instanceof Transfer it && it.mined().transaction() instanceof AssetTransaction transaction
+                ? transaction.operations().size()
+                : 0;
+    }
+
+    /**
+     * A page of the entries that may have changed a balance, oldest first.
+     *
+     * @param after place of the last entry of the previous page; {@link #START} for the first page
+     */
+    public Page oldestChanges(PublicKey key, EntryFilter filter, long after, int limit) {
+        EntryFilter later = filter.between(Math.max(filter.fromHeight(), Place.height(after + 1)), filter.toHeight());
+        return pageOf(database.snapshot(sql -> merged(
+                        new EntryQuery(database.dialect(), key, later).oldestChanges(sql, after, limit),
+                        rewards(sql, key, later, END, "ASC", limit))
+                .stream()
+                .limit(limit)
+                .toList()));
     }
 
     /** An account's coins in mon after a block, 0 or higher. */
@@ -116,16 +143,6 @@ public final class AccountHistory {
                 .toList();
     }
 
-    private List<AccountEntry> oldest(Sql sql, PublicKey key, EntryFilter filter, int limit) throws SQLException {
-        return merged(
-                        new EntryQuery(database.dialect(), key, filter).oldestChanges(sql, limit),
-                        rewards(sql, key, filter, END, "ASC", limit))
-                .stream()
-                .limit(limit)
-                .map(Placed::entry)
-                .toList();
-    }
-
     private static List<Placed> merged(List<IndexedTransaction> transactions, List<Placed> rewards) {
         return Stream.concat(
                         transactions.stream()
@@ -154,7 +171,7 @@ public final class AccountHistory {
     }
 
     /**
-     * Entries, newest first.
+     * Entries in the order of their query.
      *
      * @param last place of the last of them; {@link #END} if there are none
      */

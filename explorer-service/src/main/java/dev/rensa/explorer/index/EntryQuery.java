@@ -59,17 +59,18 @@ final class EntryQuery {
     /** Newest first, before a place. */
     List<IndexedTransaction> newest(Sql sql, long before, int limit) throws SQLException {
         addSources("");
-        return read(sql, before, "DESC", limit);
+        return read(sql, -1, before, "DESC", limit);
     }
 
-    /** Oldest first, without operations that change no lot of the account. */
-    List<IndexedTransaction> oldestChanges(Sql sql, int limit) throws SQLException {
+    /** Oldest first, after a place, without operations that change no lot of the account. */
+    List<IndexedTransaction> oldestChanges(Sql sql, long after, int limit) throws SQLException {
         addSources(" AND moves = 1");
-        return read(sql, Long.MAX_VALUE, "ASC", limit);
+        return read(sql, after, Long.MAX_VALUE, "ASC", limit);
     }
 
-    private List<IndexedTransaction> read(Sql sql, long before, String order, int limit) throws SQLException {
-        long from = Place.of(filter.fromHeight(), 0);
+    private List<IndexedTransaction> read(Sql sql, long after, long before, String order, int limit)
+            throws SQLException {
+        long from = Math.max(after + 1, Place.of(filter.fromHeight(), 0));
         long below = Math.min(before, Place.of(filter.toHeight() + 1, 0));
         String ordered = " ORDER BY place " + order + " LIMIT ?";
         if (marked != null) {

@@ -3,6 +3,7 @@ package dev.rensa.explorer.api;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rensa.service.origin.RequestOrigin;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -10,24 +11,26 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class HostCheckTest {
 
-    @ParameterizedTest(name = "{0}")
-    @CsvSource(delimiter = '|', textBlock = """
-        a page                               | evil.example:8070    | keep-alive | false |        | true
-        a page that adds a proxy's header    | evil.example:8070    | keep-alive | true  |        | true
-        a page, with an admin key set        | evil.example:8070    | keep-alive | false | secret | true
-        a program under a foreign name       | evil.example         |            | false |        | true
-        a browser under a name of loopback   | localhost:8070       | keep-alive | false |        | false
-        a browser under an allowed name      | allowed.example:8070 | keep-alive | false |        | false
-        nginx with a header                  | proxy.example:8443   | close      | true  |        | false
-        nginx without one, with an admin key | proxy.example:8443   |            | false | secret | false
-        Apache httpd on a standard port      | proxy.example        | Keep-Alive | true  |        | false
+    private final HostCheck check = new HostCheck(Set.of("allowed.example", "*.company.example"));
+
+    @ParameterizedTest
+    @CsvSource(textBlock = """
+        evil.example:8070,       true
+        evil.example,            true
+        127.0.0.1.evil.example,  true
+        evilcompany.example,     true
+        localhost:8070,          false
+        192.0.2.1:8070,          false
+        [::1]:8070,              false
+        Allowed.example:8070,    false
+        ledger.company.example,  false
         """)
-    void shouldRefuseAForeignNameUnlessAProxyHasPassedItOn(
-            String caller, String host, String connection, boolean forwarded, String adminKey, boolean refused) {
-        HostCheck check = new HostCheck(new AdminSettings(Optional.ofNullable(adminKey), Set.of("allowed.example")));
-
-        var refusal = check.refusal(new RequestOrigin("127.0.0.1", host, Optional.empty(), forwarded), connection);
-
-        assertThat(refusal.isPresent()).as(caller).isEqualTo(refused);
+    void shouldRefuseAnUnknownNameFromAnywhere(String host, boolean refused) {
+        for (RequestOrigin origin : List.of(
+                new RequestOrigin("127.0.0.1", host, Optional.empty(), false),
+                new RequestOrigin("127.0.0.1", host, Optional.empty(), true),
+                new RequestOrigin("172.16.0.1", host, Optional.empty(), false))) {
+            assertThat(check.refusal(origin).isPresent()).as(origin.toString()).isEqualTo(refused);
+        }
     }
 }

@@ -151,7 +151,7 @@ final class NetworkFolder {
                 "After ./rensa publish, replace helm/rensa below by the published chart (docs/operate/production.md).",
                 "Try it here:         ./rensa up --genesis " + folder.file(GENESIS),
                 "Run it in a cluster: kubectl apply -f " + folder.file(SECRETS) + " && " + createParts(inParts)
-                        + "helm install NAME helm/rensa -f " + folder.file(VALUES));
+                        + "helm install NAME helm/rensa -f " + folder.file(VALUES) + ownValues());
     }
 
     private List<String> stepsOfMembers(String hash, boolean inParts) {
@@ -174,10 +174,15 @@ final class NetworkFolder {
     /** Values can replace the image that gets a key, so an organisation should not need those of another. */
     private String installationOfOrganisation(String hash, boolean inParts) {
         String own = "  kubectl apply -f validator/" + SECRETS + " && " + createParts(inParts)
-                + "helm install NAME helm/rensa -f validator/" + VALUES;
+                + "helm install NAME helm/rensa -f validator/" + VALUES + ownValues();
         return inParts
                 ? own + " -f " + folder.file(VALUES)
                 : own + " --set-file genesis.document=" + GENESIS + " --set-string genesis.networkHash=" + hash;
+    }
+
+    /** In production, the chart asks for the volumes' sizes and the backups. */
+    private String ownValues() {
+        return forTests ? "" : " -f SIZES-AND-BACKUPS.yaml";
     }
 
     private String createParts(boolean inParts) {

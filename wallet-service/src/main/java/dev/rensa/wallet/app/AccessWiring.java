@@ -74,7 +74,10 @@ class AccessWiring {
     @Produces
     @Singleton
     SignInProxy signInProxy(WalletConfig config) {
-        return new SignInProxy(config.signIn().host(), config.signIn().signOutUrl());
+        return new SignInProxy(
+                config.signIn().host(),
+                config.signIn().otherHost(),
+                config.signIn().signOutUrl());
     }
 
     @Produces

@@ -231,6 +231,9 @@ public interface WalletConfig {
         /** Host at which people sign in through oauth2-proxy, with its port unless that is 443. */
         Optional<String> host();
 
+        /** The explorer's {@code sign-in.host}. A sign-out then ends the session there too. */
+        Optional<String> otherHost();
+
         /** The provider's {@code end_session_endpoint}, to which the page leads after a sign-out. */
         Optional<String> signOutUrl();
     }

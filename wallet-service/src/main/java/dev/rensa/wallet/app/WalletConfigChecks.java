@@ -23,7 +23,11 @@ public final class WalletConfigChecks implements SmallRyeConfigBuilderCustomizer
     }
 
     private static void check(WalletConfig config, SettingChecks checks) {
-        new SignInProxy(config.signIn().host(), config.signIn().signOutUrl()).check(checks);
+        new SignInProxy(
+                        config.signIn().host(),
+                        config.signIn().otherHost(),
+                        config.signIn().signOutUrl())
+                .check(checks);
         checks.require(
                 "public-url",
                 config.publicUrl().stream().allMatch(url -> url.matches(PUBLIC_URL)),

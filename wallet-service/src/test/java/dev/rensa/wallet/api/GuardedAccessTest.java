@@ -43,6 +43,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -492,6 +493,30 @@ public class GuardedAccessTest {
         payUntilItEnds(streams.get(1));
 
         assertThat(streams.get(1).get()).isNotEmpty();
+    }
+
+    @Test
+    void shouldEndAStreamAtTheHostForPeopleAndLetNoCacheKeepIt() throws Exception {
+        Rounds.await().until(() -> admin().get("/status").path("ready"));
+        // A key never expires, so only the host can end this stream.
+        RequestSpecification person = admin().header("Host", GuardedSettings.SIGN_IN_HOST);
+        Future<String> caching = CompletableFuture.supplyAsync(
+                () -> {
+                    var stream = person.get("/events");
+                    assertThat(stream.asString()).contains("position");
+                    return stream.header("Cache-Control");
+                },
+                Thread::startVirtualThread);
+        AtomicInteger minutes = new AtomicInteger();
+
+        Rounds.await().until(() -> {
+            clocks.setSessionTime(Instant.now().plus(Duration.ofMinutes(minutes.addAndGet(2))));
+            post(admin(), "/wallets/faucet/transfers", "{\"recipient\":\"" + RECIPIENT + "\",\"amount\":1}")
+                    .statusCode(202);
+            return caching.isDone();
+        });
+
+        assertThat(caching.get()).isEqualTo("no-store");
     }
 
     private static void payUntilItEnds(Future<?> stream) {

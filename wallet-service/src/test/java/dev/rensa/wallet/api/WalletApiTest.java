@@ -164,7 +164,7 @@ class WalletApiTest {
                 .statusCode(422)
                 .contentType("application/problem+json")
                 .body("code", equalTo("insufficient-funds"))
-                .body("detail", containsString("balance of 0 mon"))
+                .body("detail", containsString("balance is 0 coins"))
                 .body("neededMon", equalTo(7))
                 .body("availableMon", equalTo(0));
     }

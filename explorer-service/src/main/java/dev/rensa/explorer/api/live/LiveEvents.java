@@ -7,6 +7,7 @@ import dev.rensa.service.http.ProblemException;
 import dev.rensa.service.http.event.EventLimits;
 import dev.rensa.service.http.event.ReplayStream;
 import dev.rensa.service.http.event.SseMessage;
+import dev.rensa.service.origin.SignInProxy;
 import io.smallrye.mutiny.Multi;
 import java.time.InstantSource;
 import java.util.Set;
@@ -74,8 +75,9 @@ public final class LiveEvents {
         }
     }
 
-    /** Keeps silent connections open, and tells clients where the stream is. */
+    /** Keeps silent connections open, and ends old streams, so that any proxy checks its client's session again. */
     public void keepAlive() {
+        clients.endOlderThan(SignInProxy.STREAM_LIFETIME.toMillis());
         clients.tick();
     }
 

@@ -21,9 +21,10 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Turns an account's entries, oldest first, into the rows of a statement. For one statement. */
+/** Turns an account's entries, oldest first, into the rows of a statement, and keeps those of one page. */
 final class AccountRows {
 
     private final String prefix;
@@ -33,16 +34,29 @@ final class AccountRows {
     private final HoldViews holds;
     private final Deque<Lot> expiries;
     private final List<StatementRowInfo> rows = new ArrayList<>();
+    private final long skipped;
+    private final int limit;
+    private long count;
     private long balance;
 
-    /** @param expiries the lots that expire among these rows, by their last days */
+    /**
+     * Begins with no row.
+     *
+     * @param expiries the lots that may expire among these rows, by their last days
+     * @param skipped number of rows before the page
+     * @param limit number of rows that the page can have
+     */
     AccountRows(
             String prefix,
             PublicKey key,
             Optional<AssetDefinition> asset,
             long opening,
             List<Lot> expiries,
-            HoldViews holds) {
+            HoldViews holds,
+            long skipped,
+            int limit) {
+        this.skipped = skipped;
+        this.limit = limit;
         this.holds = holds;
         this.prefix = prefix;
         this.key = key;
@@ -55,7 +69,7 @@ final class AccountRows {
     void addGenesis(long timeMillis, long amount) {
         balance += amount;
         if (amount != 0) {
-            rows.add(new StatementRowInfo("genesis", timeMillis, 0L, null, null, "", null, amount, 0, balance, null));
+            keep(() -> new StatementRowInfo("genesis", timeMillis, 0L, null, null, "", null, amount, 0, balance, null));
         }
     }
 
@@ -93,10 +107,15 @@ final class AccountRows {
         }
     }
 
-    /** Adds the remaining expiries, and returns all rows. */
-    List<StatementRowInfo> finish() {
-        expireUntil(Long.MAX_VALUE);
+    /** Adds the expiries up to a time, and returns the page's rows. */
+    List<StatementRowInfo> finish(long timeMillis) {
+        expireUntil(timeMillis);
         return rows;
+    }
+
+    /** The number of all rows so far, also of those before and after the page. */
+    long count() {
+        return count;
     }
 
     long balance() {
@@ -137,7 +156,7 @@ final class AccountRows {
             long fee) {
         balance += change;
         if (change != 0) {
-            rows.add(new StatementRowInfo(
+            keep(() -> new StatementRowInfo(
                     kind,
                     entry.timestampMillis(),
                     entry.height(),
@@ -163,7 +182,7 @@ final class AccountRows {
 
     private void add(String kind, AccountEntry entry, HoldChanges.Row change, long amount) {
         balance += amount;
-        rows.add(new StatementRowInfo(
+        keep(() -> new StatementRowInfo(
                 kind,
                 entry.timestampMillis(),
                 entry.height(),
@@ -177,6 +196,12 @@ final class AccountRows {
                 holds.terms(HoldView.of(change.terms(), prefix))));
     }
 
+    private void keep(Supplier<StatementRowInfo> row) {
+        if (count++ >= skipped && rows.size() < limit) {
+            rows.add(row.get());
+        }
+    }
+
     private static @Nullable String transactionOf(AccountEntry entry) {
         return entry instanceof AccountEntry.Transfer it
                 ? it.mined().transaction().id().toHex()
@@ -187,7 +212,7 @@ final class AccountRows {
         while (!expiries.isEmpty() && endOf(expiries.getFirst()) <= timeMillis) {
             Lot lot = expiries.removeFirst();
             balance -= lot.amount();
-            rows.add(new StatementRowInfo(
+            keep(() -> new StatementRowInfo(
                     "expiry",
                     endOf(lot) - 1,
                     null,

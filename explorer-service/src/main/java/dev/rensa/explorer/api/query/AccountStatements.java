@@ -21,15 +21,17 @@ import dev.rensa.service.http.ProblemException;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Past balances and statements of accounts, from the index. Time ends at the index's tip, also for expiry. */
 @ApplicationScoped
 public class AccountStatements {
 
-    /** Entries of one response. It ends with a whole block, so it may have more. */
+    /** Maximum number of rows of one response. */
     public static final int PAGE = 1_000;
 
     private final AccountHistory history;
@@ -106,13 +108,9 @@ public class AccountStatements {
                 : chain.windowStartMillis().map(it -> it + 1).orElse(null);
         Moment start = before(fromMillis == null ? period.fromMillis() : fromMillis, tip);
         Moment end = before(period.untilMillis(), tip);
-        Moment first = after == null ? start : resumed(after, start, end);
-        EntryFilter filter =
-                book.asset().map(it -> EntryFilter.ofAsset(it.symbol())).orElse(EntryFilter.COINS);
-        List<AccountEntry> entries =
-                history.oldestChanges(book.key(), filter.between(first.height() + 1, end.height()), limit);
-        boolean isLast = entries.size() < limit || entries.getLast().height() == end.height();
-        Moment last = isLast ? end : after(entries.getLast().height());
+        StatementCursor cursor = after == null ? new StatementCursor(start.height(), 0) : resumed(after, start, end);
+        Moment first = cursor.height() == start.height() ? start : after(cursor.height());
+        Page page = page(book, first, end, cursor.skipped(), limit);
         return new AccountStatementInfo(
                 book.address(),
                 book.id(),
@@ -125,18 +123,68 @@ public class AccountStatements {
                 end.height(),
                 balance(book, start),
                 balance(book, end),
-                rows(book, first, last, entries),
-                isLast ? null : Long.toString(last.height()));
+                page.rows(),
+                page.next().map(StatementCursor::toText).orElse(null));
     }
 
-    private List<AccountStatementInfo.StatementRowInfo> rows(
-            Book book, Moment first, Moment last, List<AccountEntry> entries) {
-        boolean withGenesis = first.height() < 0 && last.height() >= 0;
+    private record Page(List<AccountStatementInfo.StatementRowInfo> rows, Optional<StatementCursor> next) {}
+
+    /** Goes through whole blocks until the page is full, or until it has seen as many entries as it may have rows. */
+    private Page page(Book book, Moment first, Moment end, long skipped, int limit) {
+        AccountRows rows = opening(book, first, end, skipped, limit);
+        EntryFilter filter = book.asset()
+                .map(it -> EntryFilter.ofAsset(it.symbol()))
+                .orElse(EntryFilter.COINS)
+                .between(first.height() + 1, end.height());
+        long full = skipped + limit;
+        StatementCursor cut = new StatementCursor(first.height(), full);
+        Moment last = end;
+        long height = first.height();
+        int seen = 0;
+        for (Iterator<AccountEntry> entries = changes(book, filter); entries.hasNext(); seen++) {
+            AccountEntry entry = entries.next();
+            if (seen > 0 && entry.height() > height) {
+                if (rows.count() >= full || (seen >= limit && rows.count() >= skipped)) {
+                    last = after(height);
+                    break;
+                }
+                cut = new StatementCursor(height, full - rows.count());
+            }
+            height = entry.height();
+            rows.add(entry);
+        }
+        List<AccountStatementInfo.StatementRowInfo> listed = rows.finish(last.timeMillis());
+        if (rows.balance() != balance(book, last)) {
+            throw changedMeanwhile();
+        }
+        if (rows.count() < skipped) {
+            throw invalidCursor();
+        }
+        if (rows.count() > full) {
+            return new Page(listed, Optional.of(cut));
+        }
+        return new Page(listed, last.equals(end) ? Optional.empty() : Optional.of(new StatementCursor(height, 0)));
+    }
+
+    /** Reads the entries only when they are needed. */
+    private Iterator<AccountEntry> changes(Book book, EntryFilter filter) {
+        return Stream.iterate(
+                        history.oldestChanges(book.key(), filter, AccountHistory.START, AccountHistory.PAGE),
+                        page -> !page.entries().isEmpty(),
+                        page -> page.entries().size() < AccountHistory.PAGE
+                                ? new AccountHistory.Page(List.of(), page.last())
+                                : history.oldestChanges(book.key(), filter, page.last(), AccountHistory.PAGE))
+                .flatMap(page -> page.entries().stream())
+                .iterator();
+    }
+
+    private AccountRows opening(Book book, Moment first, Moment end, long skipped, int limit) {
+        boolean withGenesis = first.height() < 0 && end.height() >= 0;
         Moment from = withGenesis ? after(0) : first;
         List<Lot> expiries = from.height() < 0
                 ? List.of()
                 : book.asset()
-                        .map(it -> lots.expiries(book.key(), it, from.timeMillis(), last.timeMillis()))
+                        .map(it -> lots.expiries(book.key(), it, from.timeMillis(), end.timeMillis()))
                         .orElse(List.of());
         AccountRows rows = new AccountRows(
                 book.genesis().addressPrefix(),
@@ -144,16 +192,13 @@ public class AccountStatements {
                 book.asset(),
                 balance(book, first),
                 expiries,
-                new HoldViews(queries));
+                new HoldViews(queries),
+                skipped,
+                limit);
         if (withGenesis) {
             rows.addGenesis(from.timeMillis(), balance(book, from));
         }
-        entries.forEach(rows::add);
-        List<AccountStatementInfo.StatementRowInfo> all = rows.finish();
-        if (rows.balance() != balance(book, last)) {
-            throw changedMeanwhile();
-        }
-        return all;
+        return rows;
     }
 
     /** A statement takes several queries. One that does not add up is never shown. */
@@ -173,14 +218,18 @@ public class AccountStatements {
         return balance;
     }
 
-    private Moment resumed(String after, Moment start, Moment end) {
-        long height = Inputs.height(after);
-        if (height <= start.height() || height > end.height()) {
-            throw new ProblemException(
-                    ExplorerProblem.INVALID_CURSOR,
-                    "after must be the `next` value of a statement of the same period.");
+    private static StatementCursor resumed(String after, Moment start, Moment end) {
+        StatementCursor cursor = StatementCursor.parse(after);
+        long lowest = cursor.skipped() == 0 ? start.height() + 1 : start.height();
+        if (cursor.height() < lowest || cursor.height() > end.height()) {
+            throw invalidCursor();
         }
-        return after(height);
+        return cursor;
+    }
+
+    private static ProblemException invalidCursor() {
+        return new ProblemException(
+                ExplorerProblem.INVALID_CURSOR, "after must be the `next` value of a statement of the same period.");
     }
 
     private Moment after(long height) {

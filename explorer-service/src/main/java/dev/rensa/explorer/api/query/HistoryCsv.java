@@ -30,7 +30,6 @@ public class HistoryCsv {
     /** Maximum number of rows, within the limit of spreadsheets. */
     static final int MAX_ROWS = 1_000_000;
 
-    private static final int PAGE = 1_000;
     private static final String HEAD =
             "time,height,position,id,direction,counterparty,amount_mon,fee_mon,nonce,memo,block\r\n";
 
@@ -48,7 +47,7 @@ public class HistoryCsv {
         long last = AccountHistory.END;
         int rows = 0;
         do {
-            page = history.page(key, filter, last, PAGE);
+            page = history.page(key, filter, last, AccountHistory.PAGE);
             for (AccountEntry entry : page.entries()) {
                 List<String> lines = switch (entry) {
                     case Transfer transfer -> rows(transfer, key, prefix);
@@ -60,7 +59,7 @@ public class HistoryCsv {
                 }
             }
             last = page.last();
-        } while (page.entries().size() == PAGE && rows < MAX_ROWS);
+        } while (page.entries().size() == AccountHistory.PAGE && rows < MAX_ROWS);
         writer.flush();
     }
 

@@ -67,6 +67,23 @@ class LiveEventsTest {
     }
 
     @Test
+    void shouldEndAStreamAfterTwoMinutesWhereItCanBeResumed() {
+        listen(LiveEvents.USUAL_TYPES, null);
+        now.addAndGet(119_000);
+        events.keepAlive();
+        events.publish("block", 1);
+        assertThat(events.clientCount()).isOne();
+
+        now.addAndGet(1_000);
+        events.keepAlive();
+        events.publish("block", 2);
+
+        assertThat(events.clientCount()).isZero();
+        listen(LiveEvents.USUAL_TYPES, heard.getLast().id());
+        assertThat(names()).containsExactly("block 1", "block 2");
+    }
+
+    @Test
     void shouldTellOfAGapWhereItCannotGoOn() {
         for (int i = 0; i < LiveEvents.MAX_KEPT + 5; i++) {
             events.publish("tip", i);

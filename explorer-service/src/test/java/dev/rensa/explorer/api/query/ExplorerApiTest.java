@@ -5,6 +5,7 @@ import static dev.rensa.explorer.fixture.SplitNetwork.BEST;
 import static dev.rensa.explorer.fixture.SplitNetwork.HOSTILE;
 import static dev.rensa.explorer.fixture.SplitNetwork.HOSTILE_MEMO;
 import static dev.rensa.explorer.fixture.SplitNetwork.MANY;
+import static dev.rensa.explorer.fixture.SplitNetwork.SIGN_IN_HOST;
 import static dev.rensa.explorer.fixture.SplitNetwork.WAITING;
 import static dev.rensa.explorer.fixture.TestNetwork.ALICE;
 import static dev.rensa.explorer.fixture.TestNetwork.BOB;
@@ -365,20 +366,42 @@ class ExplorerApiTest {
     }
 
     @Test
-    void shouldRefuseAForeignNameUnlessAProxyHasPassedItOn() {
+    void shouldRefuseAnUnknownNameAlsoFromAProxy() {
         given().header("Host", "evil.example").get("/api/status").then().statusCode(403);
         given().header("Host", "evil.example").get("/").then().statusCode(403);
-        given().header("Host", "evil.example:8070")
-                .header("Connection", "keep-alive")
+        given().header("Host", "evil.example")
                 .header("X-Forwarded-For", "192.0.2.1")
                 .get("/api/status")
                 .then()
                 .statusCode(403);
-        given().header("Host", "explorer.example")
-                .header("X-Forwarded-For", "192.0.2.1")
+    }
+
+    @Test
+    void shouldKeepAnswersFromSharedCachesAndThoseOfASessionFromAll() {
+        String header = "/api/block/" + TIP + "/header";
+
+        for (String path : List.of("/api/status", header)) {
+            get(path).then().statusCode(200).header("Cache-Control", containsString("private"));
+            given().header("Host", SIGN_IN_HOST)
+                    .get(path)
+                    .then()
+                    .statusCode(200)
+                    .header("Cache-Control", "no-store");
+        }
+        given().header("Host", SIGN_IN_HOST)
+                .get("/assets/events.js")
+                .then()
+                .header("Cache-Control", "private, max-age=300");
+    }
+
+    @Test
+    void shouldLetNoForeignPageReadWithASession() {
+        given().header("Host", SIGN_IN_HOST)
+                .header("Origin", "https://app.example")
                 .get("/api/status")
                 .then()
-                .statusCode(200);
+                .statusCode(403)
+                .body("code", is("foreign-origin"));
     }
 
     @Test

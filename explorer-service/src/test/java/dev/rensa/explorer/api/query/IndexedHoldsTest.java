@@ -43,11 +43,13 @@ import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
@@ -280,6 +282,38 @@ class IndexedHoldsTest {
         index(chain);
 
         assertThat(hold(terms).steps()).hasSize(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"RNS", "POINT"})
+    void shouldListTheSameRowsInPagesOfAnySize(String unit) {
+        for (int block = 0; block < 2; block++) {
+            int first = 120 * block;
+            append(IntStream.range(first, first + 120)
+                    .mapToObj(number -> signed(ALICE, place(unit, 2 * number), place(unit, 2 * number + 1)))
+                    .toArray(Transaction[]::new));
+        }
+        index(chain.withAt(FEBRUARY));
+        EntryChoice always = EntryChoice.period(unit, null, null, null);
+        AccountStatementInfo whole = statements.statement(address(ALICE), always, null, 1_000);
+        assertThat(whole.next()).isNull();
+        assertThat(whole.rows()).filteredOn(row -> row.kind().equals("hold")).hasSize(480);
+
+        for (int limit : List.of(1, 7, 241, 481)) {
+            List<StatementRowInfo> rows = new ArrayList<>();
+            String next = null;
+            do {
+                AccountStatementInfo page = statements.statement(address(ALICE), always, next, limit);
+                assertThat(page.rows()).hasSizeLessThanOrEqualTo(limit);
+                rows.addAll(page.rows());
+                next = page.next();
+            } while (next != null);
+            assertThat(rows).as("pages of %d", limit).isEqualTo(whole.rows());
+        }
+    }
+
+    private static Place place(String unit, int number) {
+        return new Place(terms(leg(unit, 1), Leg.NONE, FAR + number));
     }
 
     private static Leg leg(String unit, long amount) {

@@ -2,7 +2,6 @@ package dev.rensa.service.origin;
 
 import dev.rensa.service.http.HttpProblem;
 import dev.rensa.service.http.ProblemException;
-import java.net.InetAddress;
 import java.util.Optional;
 import java.util.Set;
 
@@ -36,25 +35,15 @@ public record BrowserGuard(Set<String> allowedHosts, String setting, boolean acc
                     + "quarkus.http.cors.enabled and .origins, or call the service without an Origin header. "
                     + "A proxy must forward the Host header");
         }
-        if (origin.isUnderForeignName(allowedHosts) && !(acceptsAddresses && needsNoDns(origin.hostName(), reads))) {
+        if (origin.isUnderForeignName(allowedHosts) && !(acceptsAddresses && needsNoDns(origin, reads))) {
             return refuse("this call comes from this machine, but its Host header is not a name of this machine: "
                     + "use localhost, or add the name to " + setting);
         }
         return Optional.empty();
     }
 
-    /** An IPv6 address has brackets. */
-    private static boolean needsNoDns(String host, boolean reads) {
-        if (host.isEmpty()) {
-            return reads;
-        }
-        try {
-            InetAddress.ofLiteral(
-                    host.startsWith("[") && host.endsWith("]") ? host.substring(1, host.length() - 1) : host);
-            return true;
-        } catch (IllegalArgumentException e) {
-            return false;
-        }
+    private static boolean needsNoDns(RequestOrigin origin, boolean reads) {
+        return origin.hostName().isEmpty() ? reads : origin.namesAddress();
     }
 
     private static Optional<ProblemException> refuse(String detail) {

@@ -142,6 +142,18 @@ public record RequestOrigin(String address, String host, Optional<String> page, 
                 || LOOPBACK_ADDRESS.matcher(name).matches();
     }
 
+    /** Whether the host is an IP address, which involves no DNS. */
+    public boolean namesAddress() {
+        String name = hostName();
+        try {
+            InetAddress.ofLiteral(
+                    name.startsWith("[") && name.endsWith("]") ? name.substring(1, name.length() - 1) : name);
+            return true;
+        } catch (IllegalArgumentException e) {
+            return false;
+        }
+    }
+
     /** The host in lower case, without its port; an IPv6 address keeps its brackets. */
     public String hostName() {
         int bracket = host.lastIndexOf(']');

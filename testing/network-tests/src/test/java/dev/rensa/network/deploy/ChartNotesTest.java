@@ -52,14 +52,13 @@ class ChartNotesTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-        {"quorum":{"validators":["a"]}} | node.replicas=3                  | It makes no blocks | proof of work
+        {"quorum":{"validators":["a"]}} | node.replicas=3                  | It makes no blocks | development
         {"quorum":{"validators":["a"]}} | node.validators.existingSecret=v | is installed       | no blocks
         {"quorum":{"validators":["a"]}} | networkPolicy.outsidePeers[0].ipBlock.cidr=10.0.0.0/8 | is installed | no blocks
-        {"name":"quorum"}               | node.replicas=3                  | proof of work      | no blocks
-        ''                              | genesis.existingConfigMap=g      | If your genesis    | proof of work
+        {"name":"quorum"}               | node.replicas=3                  | is installed       | no blocks
         """)
     void shouldWarnAccordingToTheGenesis(String genesis, String values, String said, String notSaid) {
-        assertThat(notes("production=true,wallet.enabled=false," + values, genesis))
+        assertThat(notes("wallet.enabled=false," + values, genesis))
                 .contains(said)
                 .doesNotContain(notSaid);
     }

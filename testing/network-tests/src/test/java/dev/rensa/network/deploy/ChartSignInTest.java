@@ -28,6 +28,7 @@ class ChartSignInTest {
 
     private static final Path SAMPLE = KubeTools.ROOT.resolve("examples/sign-in");
     private static final String VALUES = SAMPLE.resolve("values.yaml").toString();
+    private static final String WITH_INGRESS = "httpRoute.enabled=false,ingress.enabled=true,ingress.tlsSecret=tls";
     private static final String FOR_PROGRAMS =
             "ingress.hosts.wallet=pay.example.com,networkPolicy.walletClients[0].ipBlock.cidr=10.0.0.0/8";
 
@@ -123,6 +124,39 @@ class ChartSignInTest {
     }
 
     @Test
+    void shouldLetTheProxiesServeTls() {
+        List<Manifest> objects = render("signIn.tlsSecret=proxies");
+        objects.forEach(KubernetesModel::parse);
+        Manifest proxy = proxy(objects, "wallet");
+
+        assertThat(variables(proxy))
+                .containsEntry("OAUTH2_PROXY_HTTPS_ADDRESS", ":4180")
+                .containsEntry("OAUTH2_PROXY_TLS_KEY_FILE", "/etc/rensa/tls/tls.key")
+                .doesNotContainKey("OAUTH2_PROXY_HTTP_ADDRESS");
+        assertThat(proxy.pod().findValuesAsText("secretName")).containsExactly("proxies");
+        assertThat(proxy.pod().findValuesAsText("scheme")).containsExactly("HTTPS", "HTTPS");
+        assertThat(Scenario.find(objects, "Ingress", "rensa-tls").tree().findValuesAsText("host"))
+                .containsExactlyInAnyOrder("wallet.example.com", "explorer.example.com");
+    }
+
+    @Test
+    void shouldSignOutOfASinglePageAtTheProvider() {
+        List<Manifest> objects = render("signIn.hosts.explorer=");
+
+        assertThat(variables(proxy(objects, "wallet")))
+                .containsEntry("OAUTH2_PROXY_WHITELIST_DOMAINS", "login.example.com");
+        assertThat(Scenario.find(objects, "ConfigMap", "rensa-wallet").settings())
+                .doesNotContainKey("rensa.wallet.sign-in.other-host");
+    }
+
+    @Test
+    void shouldLetTheWalletReadAClaimWithDotsAsTheProxyDoes() {
+        assertThat(Scenario.find(render("signIn.rolesClaim=com.example.roles"), "ConfigMap", "rensa-wallet")
+                        .settings())
+                .containsEntry("quarkus.oidc.roles.role-claim-path", "com.example.roles,com/example/roles");
+    }
+
+    @Test
     void shouldKeepTheAudienceOfPrograms() {
         List<Manifest> objects = render("wallet.config.quarkus\\.oidc\\.token\\.audience=rensa-wallet\\,rensa");
 
@@ -153,14 +187,15 @@ class ChartSignInTest {
         signIn.extraEnv[0].name=OAUTH2_PROXY_ALLOWED_GROUPS       | in signIn.extraEnv is already set
         """)
     void shouldRefuseWithASentence(String values, String sentence) {
-        var answer = helm("template", "rensa", CHART.toString(), "--values", VALUES, "--set", values);
+        var answer =
+                helm("template", "rensa", CHART.toString(), "--values", VALUES, "--set", WITH_INGRESS, "--set", values);
 
         assertThat(answer.exitCode()).isNotZero();
         assertThat(answer.errors()).contains(sentence);
     }
 
     private static List<Manifest> render(String values) {
-        return Scenario.DEFAULT.render("--values", VALUES, "--set", values);
+        return Scenario.DEFAULT.render("--values", VALUES, "--set", WITH_INGRESS, "--set", values);
     }
 
     private static Manifest proxy(List<Manifest> objects, String service) {

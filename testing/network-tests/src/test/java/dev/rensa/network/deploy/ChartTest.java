@@ -15,6 +15,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -157,6 +158,24 @@ class ChartTest {
 
         assertThat(answer.exitCode()).isNotZero();
         assertThat(answer.errors()).contains(sentence);
+    }
+
+    @ParameterizedTest
+    @MethodSource("sections")
+    void shouldAnswerANullSectionWithoutAnErrorOfATemplate(String section) {
+        var answer = helm("template", "rensa", CHART.toString(), "--set", section + "=null");
+
+        assertThat(answer.errors()).matches("(?s)|.*The section " + section + " is null.*");
+    }
+
+    static Stream<String> sections() {
+        Set<String> values = new TreeSet<>();
+        collectValues(Manifest.read(CHART.resolve("values.yaml")), "", values);
+        return values.stream()
+                .filter(path -> path.contains("."))
+                .map(path -> path.substring(0, path.lastIndexOf('.')))
+                .flatMap(path -> Stream.of(path, path.replaceFirst("\\.[^.]+$", "")))
+                .distinct();
     }
 
     @Test

@@ -105,6 +105,7 @@ record ExistingObject(String name, String json) {
                 "_history.tpl",
                 "_members.tpl",
                 "_overrides.tpl",
+                "_tls.tpl",
                 "node/_installation.tpl",
                 "sign-in/_sign-in.tpl",
                 template)) {

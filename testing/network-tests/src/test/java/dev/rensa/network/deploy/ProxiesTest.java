@@ -36,11 +36,28 @@ class ProxiesTest {
 
         assertThat(Scenario.find(objects, "Ingress", "rensa").at(BODY_SIZE).asText())
                 .isEqualTo("4g");
+        assertThat(Manifest.texts(Scenario.find(objects, "Ingress", "rensa").at("/metadata/annotations")))
+                .containsEntry("nginx.ingress.kubernetes.io/proxy-read-timeout", "600");
         assertThat(Scenario.find(objects, "HTTPRoute", "rensa-wallet")
                         .at("/spec/rules/0/timeouts/request")
                         .asText())
                 .isEqualTo("0s");
         assertThat(KubeTools.ROOT.resolve("docs/operate/wallet.md")).content().contains("client_max_body_size 4g;");
+    }
+
+    @Test
+    void shouldTellTheExplorerAllItsHostNames() {
+        List<Manifest> objects = Scenario.DEFAULT.render(
+                "--set",
+                EXPOSED + ",ingress.hosts.explorer=e.example,httpRoute.hosts.explorer=g.example",
+                "--set",
+                "explorer.config.rensa\\.explorer\\.allowed-hosts=own.example");
+
+        assertThat(Scenario.find(objects, "ConfigMap", "rensa-explorer").settings())
+                .containsEntry(
+                        "rensa.explorer.allowed-hosts",
+                        "rensa-explorer,rensa-explorer.chain,rensa-explorer.chain.svc,"
+                                + "rensa-explorer.chain.svc.cluster.local,e.example,g.example,own.example");
     }
 
     @Test

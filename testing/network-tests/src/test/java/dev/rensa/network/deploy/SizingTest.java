@@ -25,12 +25,10 @@ class SizingTest {
 
     @Test
     void shouldSayHowLongEachDefaultLasts() {
-        JsonNode values = Manifest.read(KubeTools.CHART.resolve("values.yaml"));
-
         assertThat(table("How long the defaults last"))
                 .containsExactlyElementsOf(Stream.of("node", "wallet", "explorer")
                         .map(volume -> {
-                            int size = size(values, volume);
+                            int size = defaultSize(volume);
                             Stream<String> times = RATES.stream().map(rate -> time(size / gibPerDay(volume, rate)));
                             return Stream.concat(Stream.of(volume, size + "Gi"), times)
                                     .toList();
@@ -78,6 +76,13 @@ class SizingTest {
             return (int) days + " days";
         }
         return days * 24 >= 1 ? (int) (days * 24) + " h" : (int) (days * 24 * 60) + " min";
+    }
+
+    /** The manifests for kustomize are the chart's, without values for sizes. */
+    private static int defaultSize(String volume) {
+        String file = volume + (volume.equals("node") ? "/statefulset.yaml" : "/claim.yaml");
+        JsonNode manifest = Manifest.read(KubeTools.ROOT.resolve("k8s/base").resolve(file));
+        return Integer.parseInt(manifest.findPath("storage").asText().replace("Gi", ""));
     }
 
     private static int size(JsonNode values, String volume) {

@@ -162,6 +162,7 @@ class ClusterExamplesIT {
 
         network.install(
                 example("permissioned"),
+                example("trial"),
                 "--set=node.replicas=3,node.validators.existingSecret=keys,wallet.enabled=false,explorer.enabled=false");
 
         network.awaitAgreement(2);
@@ -191,6 +192,11 @@ class ClusterExamplesIT {
 
         network.install(
                 example("production"),
+                example("trial"),
+                // Two miners start sooner than five validators.
+                "--set=allowUnsafe.mining=true,node.admin.existingSecret=rensa-admin",
+                "--set=node.validators.existingSecret=,node.validators.ownAdminKeys=false",
+                "--set=backup.existingClaim=,wallet.backup.existingClaim=",
                 "--set=node.replicas=2,wallet.replicas=2,httpRoute.enabled=false",
                 "--set=node.persistence.storageClass=,node.persistence.size=1Gi",
                 "--set=wallet.postgresql.url=jdbc:postgresql://postgresql/rensa_wallet",
@@ -218,7 +224,7 @@ class ClusterExamplesIT {
                 Files.readString(Installation.CHART.resolve("ci/quorum-values.yaml"))
                         .replace("existingSecret: points", "existingSecret: " + secrets));
 
-        network.install("--values=" + values, "--set=backup.existingClaim=");
+        network.install("--values=" + values, example("trial"), "--set=backup.existingClaim=");
         network.awaitAgreement(5);
 
         assertThat(network.helmTest()).contains("Every node has the new final block.");

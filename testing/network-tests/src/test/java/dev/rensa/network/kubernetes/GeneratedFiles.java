@@ -28,8 +28,13 @@ record GeneratedFiles(Path folder) {
         return new GeneratedFiles(folder);
     }
 
-    /** The argument for helm. */
+    /** The argument for helm, with the sizes and the missing backups of a trial. */
     String values() {
+        return ownValues() + "," + Installation.CHART.resolve("ci/trial-values.yaml");
+    }
+
+    /** The same with only the generated file, which the last release's chart takes too. */
+    String ownValues() {
         return "--values=" + folder.resolve("values.yaml");
     }
 

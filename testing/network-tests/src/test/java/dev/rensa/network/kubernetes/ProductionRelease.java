@@ -122,7 +122,7 @@ final class ProductionRelease {
 
     /** Uses nothing that the last release's nodes lack, and leaves its wallet's backups alone. */
     void upgradeAsItIs() {
-        install("next", NEXT_TAG);
+        install("next", NEXT_TAG, "--set=allowUnsafe.noWalletBackup=true");
     }
 
     /** Installs the guide's values. The later files adapt them to this cluster. */
@@ -236,7 +236,7 @@ final class ProductionRelease {
                 .map(service -> service + ".image.digest=" + digest(service, tag))
                 .collect(Collectors.joining(",", "--set=", ""));
         Stream<String> values = Stream.of(
-                files.values(),
+                files.ownValues(),
                 "--values=" + folder.file("network/peers.json"),
                 "--values=" + folder.file("values.yaml"),
                 digests,

@@ -19,6 +19,7 @@ class JobCommandTest {
                 *configmap* | *cronjob*) echo "${stored-$*}" ;;
                 *--filename*) echo "CREATED $(cat)" ;;
                 *conditions*) echo "${end:-SuccessCriteriaMet Complete}" ;;
+                *status.ready*) echo "${ready:-0}" ;;
                 *logs*) ${logs:-echo} "LOG $*" ;;
                 *delete*) echo "DELETED $*" >&2 ;;
             esac
@@ -47,6 +48,9 @@ class JobCommandTest {
         job_command restore --check; echo ready | 0 | ready                          | CREATED
         stored= job_command restore --check     | 1 | has no Job restore             | CREATED
         since=today job_command restore --check | 1 | still exists                   | DELETED
+        JOB_START_SECONDS=0 end=Pending job_command restore | 1 | has had no running pod | DELETED
+        JOB_START_SECONDS=0 end=Running ready=1 job_command restore --timeout 1 | 1 | has not ended within 1 s | DELETED
+        job_command restore --timeout soon      | 1 | needs a number of seconds      | CREATED
         """)
     void shouldCreateOnlyAMissingJobAndDeleteItOnlyAfterSuccess(String command, int status, String said, String unsaid)
             throws IOException {

@@ -68,6 +68,7 @@ class AccessGuard {
 
     private void check(RoutingContext request) {
         RequestOrigin origin = RequestOrigin.of(request.request());
+        signIn.keepFromCaches(origin, request);
         refusal(origin, request.request())
                 .or(() -> overLimit(count(request, origin.address())))
                 .or(() -> unclearKey(request.request()))
@@ -87,13 +88,7 @@ class AccessGuard {
                     "this wallet has no API key yet, so a wildcard in quarkus.http.cors.origins does not open it: "
                             + "create a key, or name this origin exactly"));
         }
-        if (signIn.serves(origin) && origin.isOfForeignPage()) {
-            // The browser adds the session's cookie by itself, so the permissions of CORS do not apply here.
-            return Optional.of(new ProblemException(
-                    HttpProblem.FOREIGN_ORIGIN,
-                    "a web page of another origin cannot use a person's session: call the wallet's host for programs"));
-        }
-        return browsers.refusal(pages.admit(origin), MethodGuard.reads(request));
+        return signIn.refusal(origin).or(() -> browsers.refusal(pages.admit(origin), MethodGuard.reads(request)));
     }
 
     private static Optional<ProblemException> overLimit(long waitSeconds) {

@@ -12,6 +12,7 @@ import io.quarkus.vertx.http.runtime.CurrentVertxRequest;
 import io.vertx.ext.web.RoutingContext;
 import jakarta.inject.Singleton;
 import java.time.Clock;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import org.eclipse.microprofile.jwt.JsonWebToken;
@@ -56,7 +57,7 @@ public class Caller {
      * The caller of a long-lived stream.
      *
      * @param check whether the caller is still authorised: a key until it is revoked, a token until it expires, a
-     *     local caller until the first key exists
+     *     local caller until the first key exists, and a person who has signed in only for a short time
      */
     public record Session(String name, WalletScope scope, BooleanSupplier check) {
         public boolean isValid() {
@@ -71,6 +72,10 @@ public class Caller {
         BooleanSupplier check = known != null
                 ? known
                 : () -> expiry == null || expiry == 0 || clock.instant().getEpochSecond() < expiry;
+        if (signIn.serves(RequestOrigin.of(request.getCurrent().request()))) {
+            Instant end = clock.instant().plus(SignInProxy.STREAM_LIFETIME);
+            return new Session(actor(), scope(), () -> clock.instant().isBefore(end) && check.getAsBoolean());
+        }
         return new Session(actor(), scope(), check);
     }
 

@@ -58,7 +58,7 @@ public final class WalletInputs {
     @Constraint(validatedBy = {})
     @Min(1)
     @Max(1_000)
-    @Schema(description = "Maximum number of entries per page")
+    @Schema(description = "Maximum number of entries per page. A page may have fewer, so follow `next`")
     public @interface PageLimit {
         String message() default "";
 

@@ -13,6 +13,7 @@ import dev.rensa.wallet.api.common.WalletLookup;
 import dev.rensa.wallet.api.load.Watched;
 import dev.rensa.wallet.asset.AssetChoice;
 import dev.rensa.wallet.key.Wallet;
+import dev.rensa.wallet.listing.BoundedPage;
 import dev.rensa.wallet.payment.Approvals;
 import dev.rensa.wallet.payment.PreparedTransfer;
 import dev.rensa.wallet.policy.Approval;
@@ -93,18 +94,21 @@ public class ApprovalResource {
             @QueryParam("limit") @DefaultValue("100") @PageLimit int limit,
             @QueryParam("idempotencyKey") @BookInputs.ByRequestKey @Nullable String idempotencyKey) {
         List<String> wallets = caller.scope().sorted();
-        List<Approval> page = idempotencyKey == null
-                ? approvals.list(state, wallets, assets.choice(asset), before, limit)
-                : approvals.withKey(
-                        idempotencyKey,
-                        state,
-                        wallets,
-                        asset == null ? AssetChoice.EVERYTHING : assets.choice(asset),
-                        before,
-                        limit);
+        AssetChoice choice = idempotencyKey != null && asset == null ? AssetChoice.EVERYTHING : assets.choice(asset);
+        BoundedPage<Approval> page = BoundedPage.read(
+                limit,
+                approval -> approval.operations() == null
+                        ? 0
+                        : approval.operations().list().requested().size(),
+                (previous, wanted) -> {
+                    String below = previous == null ? before : previous.id();
+                    return idempotencyKey == null
+                            ? approvals.list(state, wallets, choice, below, wanted)
+                            : approvals.withKey(idempotencyKey, state, wallets, choice, below, wanted);
+                });
         return new PaymentViews.ApprovalList(
-                page.stream().map(presenter::view).toList(),
-                page.size() < limit ? null : page.getLast().id());
+                page.entries().stream().map(presenter::view).toList(),
+                page.last().map(Approval::id).orElse(null));
     }
 
     @GET

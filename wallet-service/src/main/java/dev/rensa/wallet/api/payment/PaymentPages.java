@@ -8,6 +8,7 @@ import dev.rensa.service.http.ProblemException;
 import dev.rensa.wallet.api.common.AssetLookup;
 import dev.rensa.wallet.api.common.RequestReader;
 import dev.rensa.wallet.api.common.WalletInputs;
+import dev.rensa.wallet.listing.BoundedPage;
 import dev.rensa.wallet.listing.PaymentFilter;
 import dev.rensa.wallet.listing.PaymentLists;
 import dev.rensa.wallet.node.Network;
@@ -73,12 +74,20 @@ public final class PaymentPages {
         TransferId before =
                 Optional.ofNullable(query.before()).map(TransferId::new).orElse(null);
         PaymentLists.Heights delayed = span == null ? null : times.heights(query.period());
-        Supplier<List<Transfer>> read =
-                () -> lists.transfers(filter, idempotencyKey, withPayouts, before, delayed, query.limit());
+        Supplier<BoundedPage<Transfer>> read = () -> BoundedPage.<Transfer>read(
+                query.limit(),
+                transfer -> transfer.paidOperations().size(),
+                (previous, limit) -> lists.transfers(
+                        filter,
+                        idempotencyKey,
+                        withPayouts,
+                        previous == null ? before : previous.id(),
+                        delayed,
+                        limit));
         Found found = idempotencyKey == null
                 ? new Found(read.get(), List.of())
                 : withKey(filter, idempotencyKey, before == null, read);
-        List<Transfer> page = found.transfers();
+        List<Transfer> page = found.transfers().entries();
         // The ledger does not show the key of a payment that the database has lost.
         boolean mayBePaid =
                 idempotencyKey != null && before == null && page.isEmpty() && lists.lacksTransfers(filter.network());
@@ -92,15 +101,15 @@ public final class PaymentPages {
                                         () -> lists.isDelayed(each.id())))
                         .map(each -> presenter.transfer(each, null, blockTimes.get(each.id())))
                         .toList(),
-                page.size() < query.limit() ? null : page.getLast().id().value(),
+                found.transfers().last().map(last -> last.id().value()).orElse(null),
                 found.requests().isEmpty() ? null : found.requests(),
                 mayBePaid ? true : null);
     }
 
-    private record Found(List<Transfer> transfers, List<PaymentViews.KeyedRequestView> requests) {}
+    private record Found(BoundedPage<Transfer> transfers, List<PaymentViews.KeyedRequestView> requests) {}
 
     /** An answer without transfers says that the key has paid nothing, so it waits until the wallet knows its past. */
-    private Found withKey(PaymentFilter filter, String key, boolean isFirstPage, Supplier<List<Transfer>> read) {
+    private Found withKey(PaymentFilter filter, String key, boolean isFirstPage, Supplier<BoundedPage<Transfer>> read) {
         Supplier<Found> lookup = () -> {
             List<PaymentViews.KeyedRequestView> requests = new ArrayList<>();
             if (isFirstPage) {
@@ -110,7 +119,7 @@ public final class PaymentPages {
             return new Found(read.get(), requests);
         };
         Found found = lookup.get();
-        if (!found.transfers().isEmpty()) {
+        if (!found.transfers().entries().isEmpty()) {
             return found;
         }
         phase.require(phase::mayAnswerNotFound);
@@ -123,14 +132,17 @@ public final class PaymentPages {
     }
 
     public ReceivedViews.ReceivedPage received(List<String> wallets, @Nullable PublicKey account, ListQuery query) {
-        List<ReceivedPayment> page = lists.received(
-                filter(wallets, query, query.period()),
-                account,
-                query.before() == null ? null : cursor(wallets, query.before()),
-                query.limit());
+        PaymentFilter filter = filter(wallets, query, query.period());
+        ReceivedPayment before = query.before() == null ? null : cursor(wallets, query.before());
+        BoundedPage<ReceivedPayment> page = BoundedPage.read(
+                query.limit(),
+                payment -> payment.assets() == null
+                        ? 0
+                        : payment.assets().operations().size(),
+                (previous, limit) -> lists.received(filter, account, previous == null ? before : previous, limit));
         return new ReceivedViews.ReceivedPage(
-                page.stream().map(received::received).toList(),
-                page.size() < query.limit() ? null : page.getLast().id().toHex(),
+                page.entries().stream().map(received::received).toList(),
+                page.last().map(last -> last.id().toHex()).orElse(null),
                 searches.search(nodes.requireNetwork().hash())
                         .map(search -> search.lastUnreadable(nodes.missingUpTo()))
                         .orElse(null));

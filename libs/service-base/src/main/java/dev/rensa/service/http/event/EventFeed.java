@@ -33,6 +33,7 @@ final class EventFeed<T> implements Flow.Subscription {
     volatile boolean isLast;
 
     final Set<T> types;
+    final long openedMillis;
 
     private final Flow.Subscriber<? super SseMessage> subscriber;
     private final Function<EventFeed<T>, @Nullable SseMessage> source;
@@ -55,6 +56,7 @@ final class EventFeed<T> implements Flow.Subscription {
         this.source = source;
         this.disconnect = disconnect;
         this.onEnd = onEnd;
+        this.openedMillis = nowMillis;
         this.servedMillis = nowMillis;
     }
 

@@ -171,6 +171,20 @@ public final class ReplayStream<T> {
         }
     }
 
+    /** Ends each stream of this age after its next message, from whose id the client resumes. */
+    public void endOlderThan(long ageMillis) {
+        long nowMillis = clock.millis();
+        for (EventFeed<T> feed : feeds) {
+            if (nowMillis - feed.openedMillis >= ageMillis) {
+                synchronized (lock) {
+                    feed.greet = true;
+                    feed.isLast = true;
+                }
+                feed.pump();
+            }
+        }
+    }
+
     /** Ends all current and future streams, because an open stream would delay shutdown. */
     public void close() {
         closed = true;
