@@ -4,6 +4,7 @@
 cli_run() {
     local command=$1
     shift
+    [ "$command" != up ] || jdk_find >/dev/null 2>&1 || cli_note_first_start "$@"
     jdk_use >&2
     build_wait
     export RENSA_HOME=$home RENSA_SCRIPT=$root/rensa
@@ -83,13 +84,14 @@ cli_build_services() {
     build_if_needed
 }
 
-# After an interrupted build, a plain up would otherwise start the development network. UnfinishedStart reads the file.
+# After an interrupted download or build, a plain up would otherwise start another network. UnfinishedStart reads the file.
 cli_note_first_start() {
     [ ! -e "$home/network.properties" ] && [ ! -e "$home/node-1/chain" ] || return 0
     while [ "$1" != up ]; do shift; done
     shift
     case " $* " in
-        *' --quorum'[\ =]* | *' --genesis'[\ =]* | *' --join'[\ =]*)
+        *' help '* | *' -h '* | *' --help '* | *' --check '*) ;;
+        *' --mine '* | *' --quorum'[\ =]* | *' --genesis'[\ =]* | *' --join'[\ =]*)
             # In a folder that cannot be written, the build names the cause.
             { mkdir -p "$home/network" && quoted "$@" >"$home/network/unfinished-start"; } 2>/dev/null || true
             ;;

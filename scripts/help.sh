@@ -83,7 +83,8 @@ Creates the cluster rensa with $1, builds and loads the images, installs the cha
 It needs $1, helm, kubectl, and docker or podman with 4 GB of memory. Run it again to install your changes; the ledger stays.
 It then starts a stopped cluster, and builds only the images whose sources have changed.
 
-  --quorum N                  N validators (1 to 9) instead of three nodes that mine; later runs keep them
+  --quorum N                  1 to 9 validators (default: 4); later runs keep them
+  --mine                      three nodes that mine instead; later runs keep them
   --native                    native images; their build takes 15 to 45 minutes and 8 GB of memory
   --aot                       images with an AOT cache, and services at full speed; the build takes three minutes longer
   --no-aot                    no AOT cache, and only the JVM's quick compiler (the default)

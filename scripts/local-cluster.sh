@@ -60,12 +60,13 @@ minikube_has_image() {
 
 # Everything that can be refused is checked before the images are built, except for the values of new validators.
 local_cluster_up() {
-    local quorum='' form='' base='' helm_options=() namespace=rensa helm kubectl tag ranges source_images unbuilt
+    local quorum='' mines='' form='' base='' helm_options=() namespace=rensa helm kubectl tag ranges source_images unbuilt
     local_cluster_read_options "$@"
     command -v "$program" >/dev/null 2>&1 || fail "$program is missing. $site explains how to install it."
     tag=$(images_tag "${form#--}")
     local RENSA_TAG=$tag
     images_program
+    # The cluster may already have a network of three miners. Its real number of pods is checked below.
     local_cluster_check_memory $((${quorum:-3} + 2))
     local_cluster_find_tools
     # Helm reads its options before it shows its help.
@@ -111,6 +112,7 @@ local_cluster_read_options() {
         case $1 in
             --quorum) quorum=${2:-nothing} && { [ $# = 1 ] || shift; } ;;
             --quorum=*) quorum=${1#*=} && quorum=${quorum:-nothing} ;;
+            --mine) mines=yes ;;
             --native | --aot | --no-aot)
                 [ "${form:-$1}" = "$1" ] || local_cluster_usage "$form and $1 exclude each other."
                 form=$1
@@ -129,6 +131,7 @@ local_cluster_read_options() {
         shift
     done
     form=${form:---no-aot}
+    [ -z "$mines" ] || [ -z "$quorum" ] || local_cluster_usage "--mine and --quorum exclude each other."
     case $quorum in
         '' | [1-9]) ;;
         *) local_cluster_usage "--quorum needs a number of validators from 1 to 9, and got $quorum." ;;
@@ -137,7 +140,7 @@ local_cluster_read_options() {
 
 local_cluster_usage() {
     say "$1" >&2
-    fail "Usage: ./rensa $program [--quorum N] [--native | --aot] [--own-base] [options of helm upgrade]"
+    fail "Usage: ./rensa $program [--quorum N | --mine] [--native | --aot] [--own-base] [options of helm upgrade]"
 }
 
 # Takes the number of pods. On macOS and Windows the engine has only a part of the computer's memory.

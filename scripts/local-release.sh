@@ -1,6 +1,6 @@
 # The release of ./rensa kind and ./rensa minikube: installs the chart, makes a test payment, and says how to connect.
-# It works on any cluster. The caller sets program, context, namespace, deletion, quorum, helm, kubectl and helm_options,
-# and has called local_images_find.
+# It works on any cluster. The caller sets program, context, namespace, deletion, quorum, mines, helm, kubectl and
+# helm_options, and has called local_images_find.
 
 # The cluster keeps the values and keys of its validators. They then end with it, and every checkout finds them.
 LOCAL_RELEASE_NETWORK=rensa-local-network
@@ -62,7 +62,7 @@ local_release_check_idle() {
             "$(quoted "$kubectl" --context "$context" --namespace "$namespace" delete secret --selector "$pending")"
 }
 
-# A ledger that exists stays, with or without --quorum. Only the volumes show whether one exists.
+# A ledger that exists stays, whatever the options say. Only the volumes show whether one exists.
 # Deleting the namespace is no advice: minikube may keep the files of its volumes, and give them to the next network.
 local_release_choose_network() {
     local validators claims
@@ -73,9 +73,13 @@ local_release_choose_network() {
         [ "${quorum:-$validators}" = "$validators" ] \
             || fail "The cluster already has a network with ${validators:-no} validators. Leave --quorum out," \
                 "or delete the cluster and its ledger: $deletion"
+        [ -z "$mines" ] || [ -z "$validators" ] \
+            || fail "The cluster already has a network with $validators validators. Leave --mine out," \
+                "or delete the cluster and its ledger: $deletion"
         quorum=$validators
     else
         local_release_kubectl delete configmap "$LOCAL_RELEASE_NETWORK" --ignore-not-found >/dev/null
+        [ -n "$mines" ] || quorum=${quorum:-4}
         [ -z "$quorum" ] || local_release_create_network
     fi
     [ -z "$quorum" ] || local_release_stored values >"$release_folder/network.yaml"
@@ -103,7 +107,7 @@ local_release_create_network() {
     [ "$status" = 0 ] || fail "The validators' keys could not be created. The reason is above."
 }
 
-# Takes a folder. The network has a faucet, and as many validators as --quorum names.
+# Takes a folder. The network has a faucet, and as many validators as quorum says.
 local_release_genesis() {
     RENSA_HOME=$home "$root/rensa" genesis --name 'Rensa quorum network' --symbol RNS --validators "$quorum" --for-tests --directory "$1" >/dev/null
 }

@@ -67,7 +67,7 @@ jobs:
         command:
           - .ci/release kind
           # These use the published base image.
-          - ./rensa kind --quorum 4 --aot
+          - ./rensa kind --aot
           - ./rensa minikube && minikube stop --profile rensa && ./rensa minikube
     steps:
       - uses: actions/checkout@v6

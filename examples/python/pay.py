@@ -2,6 +2,7 @@
 wallet's key."""
 
 import json
+import os
 import sys
 import time
 
@@ -14,7 +15,8 @@ from wallet_client.api.wallets import create_wallet
 from wallet_client.models import NewTransfer, NewWallet, Problem, TransferOrApproval, TransferView, WalletView
 
 wallet = WalletClient(base_url=sys.argv[1], token=sys.argv[3], prefix="", auth_header_name="X-Rensa-Api-Key")
-node = NodeClient(base_url=sys.argv[2])
+# Only a network without the faucet needs this key.
+node = NodeClient(base_url=sys.argv[2], headers={"X-Rensa-Admin-Key": os.environ.get("RENSA_ADMIN_KEY", "")})
 
 
 def expect(kind, answer):

@@ -9,7 +9,9 @@ type Problem = components["schemas"]["Problem"];
 
 const [walletUrl = "", nodeUrl = "", key = ""] = process.argv.slice(2);
 const wallet = createClient<WalletPaths>({ baseUrl: walletUrl, headers: { "X-Rensa-Api-Key": key } });
-const node = createClient<NodePaths>({ baseUrl: nodeUrl });
+// Only a network without the faucet needs this key.
+const adminKey = process.env.RENSA_ADMIN_KEY ?? "";
+const node = createClient<NodePaths>({ baseUrl: nodeUrl, headers: { "X-Rensa-Admin-Key": adminKey } });
 
 function answer<T>(result: { data?: T; error?: Problem }): T {
     if (result.data === undefined) {

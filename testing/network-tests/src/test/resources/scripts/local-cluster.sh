@@ -20,6 +20,7 @@ sleep() { SECONDS=$((SECONDS + 10)); }
 jdk_use() { JAVA_HOME=$home; }
 base_image_make() { base_image=own; }
 build_prepare() { :; }
+build_if_needed() { :; }
 build_check_nothing_runs() { :; }
 images_platform() { :; }
 images_revision() { false; }

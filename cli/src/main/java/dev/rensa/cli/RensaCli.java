@@ -11,7 +11,6 @@ import dev.rensa.cli.terminal.UserFiles;
 import dev.rensa.transport.ServiceRoute;
 import java.io.BufferedOutputStream;
 import java.io.Console;
-import java.io.File;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
@@ -90,16 +89,8 @@ public final class RensaCli {
             }
             CommandFailure failure = explain(e);
             terminal.report(failure);
-            // Scripts expect 1 from every failure of the launcher.
-            boolean isRefusal = failure.isUsage() && isOfLauncher(words);
-            return (isRefusal ? ExitStatus.REFUSED : failure.status()).number();
+            return failure.status().number();
         }
-    }
-
-    private boolean isOfLauncher(List<String> words) {
-        boolean checksBackup =
-                words.size() > 1 && words.getFirst().equals("verify") && new File(words.get(1)).isDirectory();
-        return CommandCatalog.isOfLauncher(checksBackup ? "backup" : words.getFirst(), terminal);
     }
 
     private CommandFailure explain(RuntimeException thrown) {

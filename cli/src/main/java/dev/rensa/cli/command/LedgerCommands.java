@@ -91,10 +91,12 @@ public final class LedgerCommands {
         NetworkHome home = NetworkHome.of(terminal);
         String from = nodes == null ? home.settings().nodes().getFirst().toString() : nodes;
         List<String> arguments = new ArrayList<>(List.of("backup", folder.toString(), "--from", from));
+        NodeProgram program = new NodeProgram(home, terminal);
         if (holds) {
             arguments.add("--hold");
+            program.withAdminKeyOf(List.of(from.split(",", -1)));
         }
-        new NodeProgram(home, terminal).carryOut(arguments);
+        program.carryOut(arguments);
     }
 
     @Command(

@@ -42,10 +42,10 @@ public final class NetworkCommands {
     @Command(
             name = "up",
             description = {
-                "Start nodes, a wallet and an explorer.",
+                "Start four validators, a wallet and an explorer.",
                 "It builds first if the sources have changed. The options are remembered until reset."
             },
-            footer = {"up", "up --quorum 4", "up --quorum 1 --nodes 1", "up --listen 192.0.2.10"})
+            footer = {"up", "up --nodes 1", "up --mine", "up --listen 192.0.2.10"})
     static void up(@Mixin UpOptions options, @Mixin Terminal terminal) throws IOException {
         NetworkHome home = NetworkHome.of(terminal);
         NetworkSettings network = new NetworkStart(home, options, terminal).run();

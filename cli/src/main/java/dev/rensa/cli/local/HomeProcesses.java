@@ -162,8 +162,17 @@ public final class HomeProcesses {
         requireNoOtherUser(List.of(name));
         requireFreePorts(List.of(name), home.settings(), "Stop that program first.");
         completeFolder();
+        protect(name, home.settings());
         prepareFiles(name);
         return command(name, home.settings());
+    }
+
+    /** A folder of an earlier release, or one that has lost a service's data, may start without {@code up}. */
+    private void protect(ProcessName name, NetworkSettings network) throws IOException {
+        if (name.equals(ProcessName.WALLET) && home.isReal()) {
+            RealNetwork.requireTls(network.links());
+        }
+        AdminKeys.provide(name, home, network);
     }
 
     /** Completes what an interrupted command has left half done. */
@@ -180,6 +189,7 @@ public final class HomeProcesses {
         completeFolder();
         Map<ProcessName, List<String>> commands = new LinkedHashMap<>();
         for (ProcessName name : names) {
+            protect(name, network);
             commands.put(name, command(name, network));
         }
         for (var each : commands.entrySet()) {

@@ -27,6 +27,7 @@ public final class LaunchSettings {
     public static final String LAB = "rensa.lab.enabled";
     public static final String KEY_FILE = "rensa.key-file";
     public static final String MEMBERS_FILE = "rensa.members-file";
+    public static final String NODE_KEY_FILE = "rensa.admin-key-file";
     static final String GROUP = "rensa.peer.group";
     static final String PEER_HOST = "rensa.peer.host";
     static final String SERVE_HOST = "rensa.serve.host";
@@ -100,6 +101,9 @@ public final class LaunchSettings {
         propose("rensa.discovery.probe.hosts", NetworkSettings.HOST);
         propose("rensa.discovery.probe.ports", network.firstPeerPort() + "-" + lastPort);
         require(LAB, network.hasLab(), byOption("--lab or --no-lab"));
+        if (Files.exists(home.nodesKeyFile()) && !user.hasNodeKey()) {
+            set(NODE_KEY_FILE, home.nodesKeyFile());
+        }
         return this;
     }
 
@@ -170,10 +174,10 @@ public final class LaunchSettings {
         return served(ProcessName.WALLET, home, network.links(), "rensa.wallet.access.allowed-hosts");
     }
 
-    /** Whether {@code --serve} opens a service. The explorer needs no key, so it would publish a closed ledger. */
+    /** Whether {@code --serve} opens a service. The explorer needs no key, so it would publish a real or closed ledger. */
     public static boolean mayServe(ProcessName name, NetworkHome home) throws IOException {
         return name.equals(ProcessName.WALLET)
-                || !home.hasMembers()
+                || !(home.hasMembers() || home.isReal())
                 || home.userSettings(name).find(SERVE_HOST).isPresent();
     }
 

@@ -194,7 +194,17 @@ public record NetworkHome(Path folder, Path root, Map<String, String> environmen
         return network().resolve("node.key");
     }
 
-    /** The administrator's key that {@code up --serve} has created. */
+    /** Whether the network has no public faucet. */
+    public boolean isReal() throws IOException {
+        return RealNetwork.isIn(genesis());
+    }
+
+    /** The admin key of all nodes of a real network. */
+    public Path nodesKeyFile() {
+        return network().resolve("admin.key");
+    }
+
+    /** The administrator's key of a wallet that is served, or on a real network. */
     public Path walletKeyFile() {
         return data(ProcessName.WALLET).resolve("admin.key");
     }

@@ -1,6 +1,7 @@
 package dev.rensa.cli.local;
 
 import dev.rensa.cli.terminal.CommandFailure;
+import dev.rensa.cli.terminal.ExitStatus;
 import dev.rensa.protocol.member.Endpoint;
 import java.io.IOException;
 import java.net.URI;
@@ -112,7 +113,7 @@ public record NetworkSettings(
         }
         String wrong = word.isEmpty() ? "The name of a process is missing" : "There is no process '" + word + "'";
         String known = names().stream().map(ProcessName::toString).collect(Collectors.joining(" "));
-        throw CommandFailure.refused("unknown-process", wrong + ". There are: " + known + ".");
+        throw new CommandFailure(ExitStatus.USAGE, "unknown-process", wrong + ". There are: " + known + ".");
     }
 
     public URI url(ProcessName name) {

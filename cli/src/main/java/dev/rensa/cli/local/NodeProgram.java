@@ -95,6 +95,14 @@ public final class NodeProgram {
         return with(LaunchSettings.GENESIS_FILE, file);
     }
 
+    /** Uses the key that {@code up} has written, if all URLs name the folder's nodes and the user has set no key. */
+    public void withAdminKeyOf(List<String> urls) throws IOException {
+        if (urls.stream().allMatch(url -> AdminKeys.fileForNode(url, home).isPresent())
+                && !new UserSettings(home.environment(), Path.of("")).hasNodeKey()) {
+            with(LaunchSettings.NODE_KEY_FILE, home.nodesKeyFile());
+        }
+    }
+
     public NodeProgram with(String setting, Object value) {
         settings.put(setting, value);
         return this;

@@ -42,7 +42,7 @@ public final class ProcessTable {
         if (!home.wasStarted()) {
             throw CommandFailure.refused(
                     "no-network",
-                    "No network was started yet. Start one: ./rensa up --quorum 4. Or join one: ./rensa up --join TEXT.");
+                    "No network was started yet. Start one: ./rensa up. Or join one: ./rensa up --join TEXT.");
         }
         NetworkSettings network = home.settings();
         List<String> remarks = new ArrayList<>();

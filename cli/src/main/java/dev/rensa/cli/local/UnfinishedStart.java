@@ -26,14 +26,18 @@ public record UnfinishedStart(NetworkHome home) {
         }
     }
 
+    /** The options of the start that has not finished. */
+    public Optional<String> options() throws IOException {
+        return DurableFiles.readValue(file()).filter(_ -> !home.hasGenesis());
+    }
+
     Optional<String> advice() throws IOException {
-        return DurableFiles.readValue(file())
-                .filter(_ -> !home.hasGenesis())
+        return options()
                 .map(options -> "The first start has not finished. Complete it with ./rensa up " + options
                         + ", or discard it with ./rensa reset.");
     }
 
-    /** {@code scripts/cli.sh} writes this file too, before the first build. */
+    /** {@code scripts/cli.sh} writes this file too, before the first download or build. */
     private Path file() {
         return home.network().resolve("unfinished-start");
     }

@@ -47,7 +47,16 @@ public final class UserSettings {
 
     /** Whether the user gives the wallet an administrator's key. */
     public boolean hasWalletKey() {
-        return Stream.of("rensa.wallet.access.admin-key", LaunchSettings.WALLET_KEY_FILE)
+        return hasAny("rensa.wallet.access.admin-key", LaunchSettings.WALLET_KEY_FILE);
+    }
+
+    /** The same for a node. */
+    public boolean hasNodeKey() {
+        return hasAny("rensa.admin-key", LaunchSettings.NODE_KEY_FILE);
+    }
+
+    private boolean hasAny(String... settings) {
+        return Stream.of(settings)
                 .flatMap(setting -> find(setting).stream())
                 .anyMatch(given -> !given.value().isEmpty());
     }

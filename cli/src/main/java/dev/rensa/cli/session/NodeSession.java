@@ -149,7 +149,7 @@ public final class NodeSession {
                     ExitStatus.REFUSED,
                     "no-quorum",
                     "This network mines, so it has no validators, ledger clock or joint accounts. Start a new one with"
-                            + " `./rensa reset` and `./rensa up --quorum 4`.");
+                            + " `./rensa reset` and `./rensa up`.");
         }
         return nodes;
     }
@@ -210,6 +210,7 @@ public final class NodeSession {
 
     private NodeClient connect(String url) {
         Map<String, String> headers = terminal.variable("RENSA_ADMIN_KEY")
+                .or(() -> ThisMachine.nodeKey(url, terminal))
                 .map(key -> Map.of("X-Rensa-Admin-Key", HeaderKey.of(key)))
                 .orElse(Map.of());
         try {

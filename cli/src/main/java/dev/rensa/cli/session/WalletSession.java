@@ -112,7 +112,7 @@ public final class WalletSession {
         }
     }
 
-    /** The key of {@code up --serve} goes only to the wallet of its own folder. */
+    /** The key of {@code up} goes only to the wallet of its own folder. */
     Optional<String> apiKey() {
         return terminal.variable("RENSA_API_KEY")
                 .map(HeaderKey::of)
@@ -207,7 +207,7 @@ public final class WalletSession {
                     "no-assets",
                     "This network has no assets, because it mines or still has rules 1."
                             + " Start a new one with `./rensa reset`"
-                            + " and `./rensa up --quorum 4`, or upgrade a quorum network with "
+                            + " and `./rensa up`, or upgrade a quorum network with "
                             + terminal.command("validators arm") + ".");
         }
     }

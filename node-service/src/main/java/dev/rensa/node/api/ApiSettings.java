@@ -6,11 +6,11 @@ import java.util.Set;
 /**
  * The settings of the API.
  *
- * @param adminKey required for administrative calls; without one they are allowed only on loopback
+ * @param adminKey required for administrative calls; without one, only a test network allows them, on loopback
  * @param holdKey also permits the call with which a backup holds blocks
  * @param maxTransactionBodyBytes maximum body size of a single submission
  * @param maxBatch maximum number of transactions in a batch
- * @param allowedHosts additional host names that clients on this machine may use to call the node
+ * @param allowedHosts host names under which browsers, and proxies on this machine, may call the node
  */
 public record ApiSettings(
         Optional<String> adminKey,

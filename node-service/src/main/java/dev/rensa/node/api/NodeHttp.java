@@ -5,6 +5,8 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.rensa.node.chain.storage.StorageException;
 import dev.rensa.protocol.api.route.NodeApi;
 import dev.rensa.protocol.codec.MalformedException;
+import dev.rensa.protocol.genesis.DevelopmentGenesis;
+import dev.rensa.protocol.genesis.Genesis;
 import dev.rensa.protocol.verdict.RejectionReason;
 import dev.rensa.service.http.BodySizeGuard;
 import dev.rensa.service.http.HttpProblem;
@@ -44,12 +46,14 @@ class NodeHttp implements HttpRules {
     private static final Pattern HOLD = Pattern.compile("/history/backup/[0-9]+");
 
     private final Provider<ApiSettings> settings;
+    private final Provider<Genesis> genesis;
 
     /** Kept, because looking up the settings for each request is slow. Threads that race create equal values. */
     private BodySizeGuard.@Nullable Limit transactionLimit;
 
-    NodeHttp(Provider<ApiSettings> settings) {
+    NodeHttp(Provider<ApiSettings> settings, Provider<Genesis> genesis) {
         this.settings = settings;
+        this.genesis = genesis;
     }
 
     /**
@@ -62,6 +66,9 @@ class NodeHttp implements HttpRules {
                 .order(MethodGuard.ORDER + 1)
                 .handler(context -> guard.refusal(
                                 pages.admit(RequestOrigin.of(context.request())), MethodGuard.reads(context.request()))
+                        .or(() -> guard.refusalOfBrowser(
+                                RequestOrigin.of(context.request()),
+                                context.request().headers()::contains))
                         .filter(_ -> !context.normalizedPath().startsWith("/q/"))
                         .ifPresentOrElse(problem -> ProblemResponses.send(context, problem), context::next));
     }
@@ -99,8 +106,20 @@ class NodeHttp implements HttpRules {
     public void requireAdmin(HttpServerRequest request) {
         String given = request.getHeader(NodeApi.ADMIN_KEY_HEADER);
         if (!permitsHold(request.method(), request.path(), given)) {
-            new AdminKey(settings.get().adminKey(), "rensa.admin-key").require(RequestOrigin.of(request), given);
+            requireAdmin(RequestOrigin.of(request), given);
         }
+    }
+
+    /** A proxy that adds no header looks like a local caller, so only a test network trusts one. */
+    void requireAdmin(RequestOrigin origin, @Nullable String given) {
+        Optional<String> key = settings.get().adminKey();
+        if (key.isEmpty() && !DevelopmentGenesis.isOpenToAll(genesis.get())) {
+            throw new ProblemException(
+                    HttpProblem.ADMIN_KEY_REQUIRED,
+                    "this network has no public faucet, so this call needs an admin key, and none is set: set"
+                            + " rensa.admin-key, and restart the node");
+        }
+        new AdminKey(key, "rensa.admin-key").require(origin, given);
     }
 
     /** Whether the call is the hold of a backup, and has the key for that. */

@@ -1,5 +1,6 @@
 package dev.rensa.node.api;
 
+import dev.rensa.protocol.api.JointView;
 import dev.rensa.protocol.api.TransactionRequest;
 import dev.rensa.protocol.codec.MalformedException;
 import dev.rensa.protocol.crypto.Signature;
@@ -44,7 +45,7 @@ final class TransactionRequests {
             return ofRaw(request, request.raw());
         }
         try {
-            return TransferBody.of(
+            TransferBody body = TransferBody.of(
                             networkId(required("networkId", request.networkId())),
                             RequestChecks.account(required("sender", request.sender()), addressPrefix),
                             notNegative("nonce", required("nonce", request.nonce())),
@@ -52,8 +53,16 @@ final class TransactionRequests {
                             amount(required("amount", request.amount())))
                     .withFee(fee(Objects.requireNonNullElse(request.fee(), 0L)))
                     .withValidUntil(notNegative("validUntil", Objects.requireNonNullElse(request.validUntil(), 0L)))
-                    .withMemo(Objects.requireNonNullElse(request.memo(), ""))
-                    .withSignature(signature(required("signature", request.signature())));
+                    .withMemo(Objects.requireNonNullElse(request.memo(), ""));
+            JointView joint = request.joint();
+            if (joint == null) {
+                return body.withSignature(signature(required("signature", request.signature())));
+            }
+            Transaction signed = body.withSignatures(JointRequests.signatures(joint));
+            if (request.signature() != null && !signature(request.signature()).equals(signed.signature())) {
+                throw RequestChecks.malformed("`signature` must be the last one of `joint.signatures`, or be left out");
+            }
+            return signed;
         } catch (MalformedException e) {
             throw new ProblemException(e.rejection());
         }
@@ -69,7 +78,8 @@ final class TransactionRequests {
                         request.fee(),
                         request.validUntil(),
                         request.memo(),
-                        request.signature())
+                        request.signature(),
+                        request.joint())
                 .allMatch(Objects::isNull);
         if (!alone) {
             throw RequestChecks.malformed("`raw` contains the whole transaction: no other field is allowed with it");
@@ -81,7 +91,7 @@ final class TransactionRequests {
         }
     }
 
-    private static <T> T required(String name, @Nullable T value) {
+    static <T> T required(String name, @Nullable T value) {
         if (value == null) {
             throw RequestChecks.malformed("the field `" + name + "` is missing");
         }
@@ -121,7 +131,7 @@ final class TransactionRequests {
         return Amount.ofMon(mon);
     }
 
-    private static Signature signature(String text) {
+    static Signature signature(String text) {
         try {
             return Signature.fromHex(text);
         } catch (IllegalArgumentException e) {

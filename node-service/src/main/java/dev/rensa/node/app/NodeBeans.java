@@ -19,6 +19,7 @@ import dev.rensa.node.app.settings.SettingsCheck;
 import dev.rensa.node.chain.AdjustedClock;
 import dev.rensa.node.chain.ChainView;
 import dev.rensa.node.mempool.Mempool;
+import dev.rensa.protocol.genesis.Genesis;
 import dev.rensa.service.http.event.EventLimits;
 import dev.rensa.service.listen.ListeningReport;
 import dev.rensa.service.tls.ExpiryGauges;
@@ -93,6 +94,12 @@ class NodeBeans {
 
     @Produces
     @Singleton
+    Genesis genesis() {
+        return node.store.chain.genesis();
+    }
+
+    @Produces
+    @Singleton
     Mempool mempool() {
         return node.logic.mempool;
     }
@@ -141,7 +148,12 @@ class NodeBeans {
     @Produces
     @Singleton
     HistoryControl history(NodeConfig config) {
-        return new HistorySwitch(config.history().window(), node.store.chain.history(), node.writer);
+        return new HistorySwitch(
+                config.history().window(),
+                node.store.chain.history(),
+                node.logic.core.snapshotServer(),
+                node.facts.nodeKey(),
+                node.writer);
     }
 
     @Produces

@@ -19,6 +19,7 @@ import dev.rensa.node.quorum.QuorumNode;
 import dev.rensa.node.quorum.ValidatorLab;
 import dev.rensa.node.quorum.time.Clocks;
 import dev.rensa.node.quorum.time.StepLimit;
+import dev.rensa.protocol.genesis.DevelopmentGenesis;
 import java.security.SecureRandom;
 import java.time.InstantSource;
 import java.util.Optional;
@@ -50,7 +51,8 @@ final class NodeLogic implements AutoCloseable {
             NodeEvents events,
             InstantSource clock) {
         Chain chain = store.chain;
-        StepLimit stepLimit = QuorumStart.stepLimit(config.production(), config.confirmedDate());
+        boolean isReal = !DevelopmentGenesis.isOpenToAll(chain.genesis());
+        StepLimit stepLimit = QuorumStart.stepLimit(isReal, config.confirmedDate());
         this.ledgerClock = new AdjustedClock(chain, clock);
         this.checks = new ParallelSignatureChecks(chain.networkHash(), writer);
         this.serving = new BackgroundThread("rensa-serving", writer);
@@ -84,9 +86,8 @@ final class NodeLogic implements AutoCloseable {
                 events.validatorReporter()));
         quorum.map(QuorumNode::pacemaker).ifPresent(events::drive);
         quorum.filter(_ -> QuorumStart.takeFirstStartMark(config.dataDir())).ifPresent(QuorumNode::markFirstStart);
-        quorum.ifPresent(
-                it -> QuorumStart.isNewNetwork(config.newNetwork(), config.production(), chain, clock.instant())
-                        .ifPresent(it::expectNewNetwork));
+        quorum.ifPresent(it -> QuorumStart.isNewNetwork(config.newNetwork(), isReal, chain, clock.instant())
+                .ifPresent(it::expectNewNetwork));
         this.ledgerMark = quorum.map(_ -> new LedgerMark(config.dataDir(), chain));
         ledgerMark.ifPresent(LedgerMark::update);
         ledgerMark.filter(LedgerMark::isSet).flatMap(_ -> quorum).ifPresent(QuorumNode::markLedgerSeen);

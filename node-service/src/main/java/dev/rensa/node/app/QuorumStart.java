@@ -29,7 +29,7 @@ final class QuorumStart {
     /** How long after the genesis {@code rensa.new-network} counts. */
     private static final Duration INSTALLATION_TIME = Duration.ofHours(1);
 
-    /** From this age on, an empty network in production has more likely lost its volumes than never run. */
+    /** From this age on, an empty real network has more likely lost its volumes than never run. */
     private static final Duration FOUNDING_TIME = Duration.ofDays(14);
 
     private QuorumStart() {}
@@ -91,19 +91,18 @@ final class QuorumStart {
      *
      * @throws CannotStartException if the setting is wrong
      */
-    static StepLimit stepLimit(boolean isProduction, Optional<String> setting) {
+    static StepLimit stepLimit(boolean isReal, Optional<String> setting) {
         try {
-            return new StepLimit(isProduction, setting.map(LocalDate::parse));
+            return new StepLimit(isReal, setting.map(LocalDate::parse));
         } catch (DateTimeParseException _) {
             throw new CannotStartException("rensa.confirmed-date must be a date such as 2027-01-31.");
         }
     }
 
     /** Reads {@code rensa.new-network}. Settings outlast the volumes, so every permission to begin must lapse. */
-    static Optional<Boolean> isNewNetwork(
-            Optional<Boolean> setting, boolean isProduction, ChainView chain, Instant now) {
+    static Optional<Boolean> isNewNetwork(Optional<Boolean> setting, boolean isReal, ChainView chain, Instant now) {
         Duration age = Duration.between(Instant.ofEpochMilli(chain.genesis().timestampMillis()), now);
-        if (isProduction && age.compareTo(FOUNDING_TIME) > 0) {
+        if (isReal && age.compareTo(FOUNDING_TIME) > 0) {
             return Optional.of(false);
         }
         return setting.filter(isNew -> !isNew || age.abs().compareTo(INSTALLATION_TIME) <= 0);

@@ -39,6 +39,7 @@ import io.vertx.core.Vertx;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jboss.logging.Logger;
 
@@ -65,6 +66,7 @@ final class RunningNode {
 
     private final Membership members;
     private final InstantSource clock;
+    private final FirstCatchUp catchUp = new FirstCatchUp(() -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
     private volatile Optional<StandstillView> writeFailure = Optional.empty();
 
     /**
@@ -183,14 +185,17 @@ final class RunningNode {
 
     /**
      * The progress of synchronisation. A node that has not reached any known peer yet cannot determine it and is not
-     * ready.
+     * ready. Neither is one that lacks the blocks of its first peers.
      */
     SyncProgress progress() {
+        // Each of these lags behind the one before, so a new peer is never missed in this order.
+        boolean awaitsPeer = peers.search.awaitsFirstPeer();
+        boolean isLinked = !peers.transport.links().isEmpty();
+        int synchronised = logic.core.peers().size();
         SyncProgress progress = logic.core.progress();
+        boolean isCatchingUp = catchUp.isAwaited(isLinked, synchronised, progress);
         boolean isAbandoned = logic.quorum.filter(it -> it.role().isAbandoned()).isPresent();
-        return peers.search.awaitsFirstPeer() || isAbandoned || exclusion().isPresent()
-                ? progress.notReady()
-                : progress;
+        return awaitsPeer || isCatchingUp || isAbandoned || exclusion().isPresent() ? progress.notReady() : progress;
     }
 
     MemberReport memberReport() {

@@ -24,6 +24,9 @@ import java.util.function.Function;
  */
 public interface ChainView extends StateReader {
 
+    /** A page of a state ends with the entry that reaches this size. */
+    int STATE_PAGE_BYTES = 1 << 20;
+
     Genesis genesis();
 
     /** Block 0's hash, which identifies the network. */
@@ -131,7 +134,7 @@ public interface ChainView extends StateReader {
                 .map(CommittedState::state)
                 .filter(state -> state.height() == height)
                 .findFirst()
-                .flatMap(state -> state.page(after, 1 << 20));
+                .flatMap(state -> state.page(after, STATE_PAGE_BYTES));
     }
 
     /**

@@ -229,6 +229,10 @@ public final class NodeCore implements PeerEvents {
         return synchroniser.checkingBytes();
     }
 
+    public SnapshotServer snapshotServer() {
+        return snapshots;
+    }
+
     /** Connected peers with their last announced tips. From any thread. */
     public List<PeerTip> peers() {
         return synchroniser.peers();

@@ -90,6 +90,11 @@ final class ReceivedTransactions {
         mined.remove(transaction.id().prefix());
     }
 
+    /** A reorganisation can free a nonce, or bring a deadline back. */
+    void forgetRefusals() {
+        refused.clear();
+    }
+
     /** Visits the unchecked transactions until the visitor stops. */
     boolean visit(Predicate<Transaction> wantsMore) {
         boolean[] more = {true};

@@ -44,6 +44,11 @@ final class RecentIds {
         old.remove(id);
     }
 
+    void clear() {
+        young = new ShortIdSet(secret);
+        old = new ShortIdSet(secret);
+    }
+
     /** Forgets the ids that were added before the previous call. */
     void forgetOlderHalf() {
         old = young;

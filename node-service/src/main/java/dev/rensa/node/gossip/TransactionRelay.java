@@ -346,6 +346,9 @@ public final class TransactionRelay {
                 }
             }
         }
+        if (change.isReorganisation()) {
+            received.forgetRefusals();
+        }
         received.tryAgain();
         if (!change.connected().isEmpty()) {
             repeatLeftOut(change.connected().getLast());

@@ -11,8 +11,8 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Keeps states readable while peers download them. A busy chain drops a state within minutes, and
- * a large ledger can take longer to download. Writer thread only, except for {@link #find}.
+ * Keeps states readable while peers or a backup download them. A busy chain drops a state within minutes, and
+ * a large ledger can take longer to download. Writer thread only, except for finding a state.
  */
 final class HeldStates {
 
@@ -49,6 +49,14 @@ final class HeldStates {
     /** From any thread. */
     Optional<CheckpointState> find(BlockHash block) {
         return Optional.ofNullable(held.get(block)).map(it -> it.state);
+    }
+
+    /** From any thread. */
+    Optional<CheckpointState> findAt(long height) {
+        return held.values().stream()
+                .map(it -> it.state)
+                .filter(state -> state.height() == height)
+                .findFirst();
     }
 
     /**

@@ -19,7 +19,7 @@ import java.util.Optional;
 
 /**
  * Serves the accounts of the newest committed states to any peer, and of older ones that peers still download. Every
- * request gets a response, in order, even if it is empty. Writer thread only.
+ * request gets a response, in order, even if it is empty. Writer thread only, unless stated otherwise.
  */
 public final class SnapshotServer {
 
@@ -40,6 +40,20 @@ public final class SnapshotServer {
     /** Joining peers will need the blocks above this height. */
     public long lowestNeeded() {
         return held.lowestHeight();
+    }
+
+    /** The state after a block, if it is among the newest or is still being downloaded. From any thread. */
+    public Optional<CheckpointState> stateAt(long height) {
+        return chain.committedStates().stream()
+                .map(CommittedState::state)
+                .filter(state -> state.height() == height)
+                .findFirst()
+                .or(() -> held.findAt(height));
+    }
+
+    /** Keeps a state for a download through the API. All such downloads count as one peer, with this node's key. */
+    public void keepFor(NodeKey self, CheckpointState state) {
+        held.requested(self, state);
     }
 
     /** Takes a request for a base, a part of a state, or blocks of the past. */

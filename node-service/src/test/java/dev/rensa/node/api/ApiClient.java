@@ -12,6 +12,7 @@ import dev.rensa.protocol.transaction.CoinTransaction;
 import dev.rensa.protocol.transaction.Transaction;
 import io.restassured.http.ContentType;
 import io.restassured.response.ValidatableResponse;
+import io.restassured.specification.RequestSpecification;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -39,8 +40,13 @@ final class ApiClient {
                 .then();
     }
 
+    static RequestSpecification withKey() {
+        return given().header(NodeApi.ADMIN_KEY_HEADER, TestNetwork.ADMIN_KEY);
+    }
+
     static ValidatableResponse mine(int blocks) {
-        return given().contentType(ContentType.JSON)
+        return withKey()
+                .contentType(ContentType.JSON)
                 .body(Map.of("blocks", blocks))
                 .post("/mine")
                 .then()

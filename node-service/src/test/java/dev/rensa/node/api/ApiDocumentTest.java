@@ -23,7 +23,10 @@ class ApiDocumentTest {
     @Test
     void shouldShowTheTransactionOfTheProtocolAsJson() throws IOException {
         ObjectMapper json = new ObjectMapper();
-        new NodeHttp(() -> new ApiSettings(Optional.empty(), Optional.empty(), 1_000, 10, Set.of())).customize(json);
+        new NodeHttp(
+                        () -> new ApiSettings(Optional.empty(), Optional.empty(), 1_000, 10, Set.of()),
+                        () -> TestNetwork.GENESIS)
+                .customize(json);
         String example = only("reference/api-node.md", "```json\n(.*?)```");
         String id = only("internals/protocol.md", "(?m)^id +([0-9a-f]{64})$");
 

@@ -5,6 +5,7 @@ import static dev.rensa.node.api.ApiClient.get;
 import static dev.rensa.node.api.ApiClient.mine;
 import static dev.rensa.node.api.ApiClient.submit;
 import static dev.rensa.node.api.ApiClient.submitJson;
+import static dev.rensa.node.api.ApiClient.withKey;
 import static io.restassured.RestAssured.given;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.hamcrest.Matchers.contains;
@@ -406,7 +407,8 @@ class BadInputTest {
     void shouldRefuseToMineWhatIsNotANumberOfBlocks() {
         for (Object blocks : new Object[] {0, 1_001, -1, "two", 1.5}) {
             expectProblem(
-                    given().contentType(ContentType.JSON)
+                    withKey()
+                            .contentType(ContentType.JSON)
                             .body(Map.of("blocks", blocks))
                             .post("/mine")
                             .then(),
@@ -414,7 +416,8 @@ class BadInputTest {
                     "malformed-request");
         }
         expectProblem(
-                given().contentType(ContentType.JSON)
+                withKey()
+                        .contentType(ContentType.JSON)
                         .body(Map.of("miner", "nobody"))
                         .post("/mine")
                         .then(),
@@ -426,13 +429,15 @@ class BadInputTest {
     @Test
     void shouldRefuseWhatAWebPageSends() {
         expectProblem(
-                given().header("Origin", "https://evil.example")
+                withKey()
+                        .header("Origin", "https://evil.example")
                         .post("/mining/stop")
                         .then(),
                 403,
                 "foreign-origin");
         expectProblem(
-                given().header("Host", "evil.example:80")
+                withKey()
+                        .header("Host", "evil.example:80")
                         .header("Origin", "http://evil.example:80")
                         .contentType(ContentType.JSON)
                         .body(Map.of("blocks", 1))
@@ -456,30 +461,17 @@ class BadInputTest {
                 .header("Access-Control-Allow-Origin", nullValue());
     }
 
-    @ParameterizedTest
-    @CsvSource({"X-Forwarded-For, 192.0.2.1", "Forwarded, for=192.0.2.1", "Via, 1.1 proxy", "X-Envoy-Attempt-Count, 1"})
-    void shouldRefuseAdminCallsThroughALocalProxy(String header, String value) {
-        for (String path : List.of("/mine", "/mining/stop")) {
-            expectProblem(
-                    given().header(header, value)
-                            .contentType(ContentType.JSON)
-                            .post(path)
-                            .then(),
-                    403,
-                    "admin-key-required");
-        }
-    }
-
     @Test
     void shouldSayThatTheMinerIsManual() {
-        expectProblem(given().post("/mining/start").then(), 409, "not-mining-mode");
+        expectProblem(withKey().post("/mining/start").then(), 409, "not-mining-mode");
     }
 
     @Test
     void shouldSayThatThereIsNoLab() {
-        expectProblem(given().delete("/lab/links").then(), 409, "lab-off");
+        expectProblem(withKey().delete("/lab/links").then(), 409, "lab-off");
         expectProblem(
-                given().contentType("application/json")
+                withKey()
+                        .contentType("application/json")
                         .body("{\"behaviour\":\"silent\"}")
                         .put("/lab/validator")
                         .then(),

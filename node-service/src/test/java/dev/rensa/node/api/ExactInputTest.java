@@ -2,6 +2,7 @@ package dev.rensa.node.api;
 
 import static dev.rensa.node.api.ApiClient.expectProblem;
 import static dev.rensa.node.api.ApiClient.get;
+import static dev.rensa.node.api.ApiClient.withKey;
 import static io.restassured.RestAssured.given;
 import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.equalTo;
@@ -117,7 +118,7 @@ class ExactInputTest {
     @ValueSource(
             strings = {"forSeconds=", "forSeconds=ten", "forseconds=10", "seconds=10", "forSeconds=5&forSeconds=6"})
     void shouldRefuseAMalformedRequestToPauseMining(String query) {
-        expectProblem(given().post("/mining/stop?" + query).then(), 400, "malformed-request")
+        expectProblem(withKey().post("/mining/stop?" + query).then(), 400, "malformed-request")
                 .body("detail", containsString("`forSeconds`"));
     }
 
@@ -162,7 +163,8 @@ class ExactInputTest {
             })
     void shouldRefuseAMalformedLinkFault(String body) {
         expectProblem(
-                given().contentType(ContentType.JSON)
+                withKey()
+                        .contentType(ContentType.JSON)
                         .body(body.replace('\'', '"'))
                         .put("/lab/links/" + KEY)
                         .then(),
@@ -215,7 +217,7 @@ class ExactInputTest {
     }
 
     private static ValidatableResponse post(String type, Object body, String path) {
-        RequestSpecification request = given().urlEncodingEnabled(false).contentType(type);
+        RequestSpecification request = withKey().urlEncodingEnabled(false).contentType(type);
         return (body instanceof byte[] bytes ? request.body(bytes) : request.body(body))
                 .post(path)
                 .then();

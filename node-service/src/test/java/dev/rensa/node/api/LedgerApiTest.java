@@ -4,6 +4,7 @@ import static dev.rensa.node.api.ApiClient.get;
 import static dev.rensa.node.api.ApiClient.mine;
 import static dev.rensa.node.api.ApiClient.submit;
 import static dev.rensa.node.api.ApiClient.submitJson;
+import static dev.rensa.node.api.ApiClient.withKey;
 import static io.restassured.RestAssured.given;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.hamcrest.Matchers.contains;
@@ -262,7 +263,8 @@ class LedgerApiTest {
     void shouldMineToTheAddressWished() {
         String address = TestNetwork.address(900);
 
-        given().contentType(ContentType.JSON)
+        withKey()
+                .contentType(ContentType.JSON)
                 .body(Map.of("miner", address, "blocks", 2))
                 .post("/mine")
                 .then()

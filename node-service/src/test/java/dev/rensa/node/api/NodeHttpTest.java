@@ -1,8 +1,12 @@
 package dev.rensa.node.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rensa.node.chain.storage.StorageException;
+import dev.rensa.protocol.genesis.DevelopmentGenesis;
+import dev.rensa.protocol.genesis.Genesis;
+import dev.rensa.service.origin.RequestOrigin;
 import io.vertx.core.http.HttpMethod;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -11,11 +15,27 @@ import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** Which I/O errors are the client's, and so are not logged. */
+/** Who is an administrator, and which I/O errors are the client's, and so are not logged. */
 class NodeHttpTest {
 
-    private final NodeHttp rules =
-            new NodeHttp(() -> new ApiSettings(Optional.empty(), Optional.of("hold"), 1_000, 10, Set.of()));
+    private static final RequestOrigin LOCAL = new RequestOrigin("127.0.0.1", "localhost", Optional.empty(), false);
+    private static final RequestOrigin PROXY = new RequestOrigin("127.0.0.1", "localhost", Optional.empty(), true);
+
+    private final NodeHttp rules = withoutKey(DevelopmentGenesis.get());
+
+    private static NodeHttp withoutKey(Genesis genesis) {
+        return new NodeHttp(
+                () -> new ApiSettings(Optional.empty(), Optional.of("hold"), 1_000, 10, Set.of()), () -> genesis);
+    }
+
+    @Test
+    void shouldTakeALocalCallerForTheAdministratorOnlyOnATestNetwork() {
+        rules.requireAdmin(LOCAL, null);
+
+        assertThatThrownBy(() -> rules.requireAdmin(PROXY, null)).hasMessageContaining("not through a proxy");
+        assertThatThrownBy(() -> withoutKey(TestNetwork.GENESIS).requireAdmin(LOCAL, "any key"))
+                .hasMessageContaining("set rensa.admin-key");
+    }
 
     @Test
     void shouldPermitOnlyTheHoldWithItsKey() {

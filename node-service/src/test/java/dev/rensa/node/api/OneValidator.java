@@ -4,6 +4,7 @@ import static io.restassured.RestAssured.given;
 
 import dev.rensa.protocol.crypto.PrivateKey;
 import dev.rensa.protocol.crypto.Sha256;
+import dev.rensa.protocol.genesis.DevelopmentGenesis;
 import dev.rensa.protocol.genesis.Genesis;
 import dev.rensa.protocol.genesis.GenesisDocument;
 import dev.rensa.protocol.genesis.QuorumRules;
@@ -22,7 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** A network's only validator, with a lab and an administrator's key. */
+/** A network's only validator, with the faucet, a lab and an administrator's key. */
 public final class OneValidator implements QuarkusTestResourceLifecycleManager {
 
     /** A request of the administrator. */
@@ -82,7 +83,7 @@ public final class OneValidator implements QuarkusTestResourceLifecycleManager {
                 100,
                 1_048_576,
                 Amount.ZERO,
-                List.of(),
+                DevelopmentGenesis.get().allocations(),
                 Optional.of(new QuorumRules(new Validators(List.of(validator.publicKey())), 1_000)));
     }
 

@@ -31,6 +31,9 @@ public final class TestNetwork implements QuarkusTestResourceLifecycleManager {
     public static final long FUNDS = 1_000 * Amount.MON_PER_COIN;
     public static final long MINIMUM_FEE = 5;
 
+    /** This network has no faucet, so administrative calls need a key. */
+    static final String ADMIN_KEY = "open sesame";
+
     private static final int ACCOUNTS = 80;
     private static final CompactTarget EASY = CompactTarget.fromHex("207fffff");
 
@@ -65,6 +68,7 @@ public final class TestNetwork implements QuarkusTestResourceLifecycleManager {
                     "rensa.data-dir", directory.resolve("data").toString(),
                     "rensa.genesis-file", genesisFile.toString(),
                     "rensa.name", "test-node",
+                    "rensa.admin-key", ADMIN_KEY,
                     "rensa.peer.port", "0",
                     "rensa.mining.mode", "manual",
                     "rensa.mempool.max-nonce-gap", "50");

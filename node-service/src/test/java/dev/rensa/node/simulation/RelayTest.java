@@ -353,6 +353,31 @@ class RelayTest {
     }
 
     @Test
+    void shouldTakeARefusedTransactionAfterAReorganisationHasFreedItsNonce() {
+        ScriptedPeer peer = peer(1);
+        submit(node, transfer(0));
+        node.mine();
+        Transaction rival = world.money().sign(RICH, 0, ANYONE, COIN, 10_000, 0);
+        Message announcement = new Message.AnnounceTransactions(ShortIds.of(List.of(rival.id())));
+        peer.says(announcement);
+        world.runFor(100);
+        peer.says(new Message.Transactions(List.of(rival)));
+        world.runFor(1_000);
+        assertThat(peer.heard(Message.GetTransactions.class)).hasSize(1);
+
+        peer.says(compact(mineElsewhere()));
+        peer.says(compact(mineElsewhere()));
+        world.runFor(1_000);
+        peer.says(announcement);
+        world.runFor(100);
+
+        assertThat(peer.heard(Message.GetTransactions.class)).hasSize(1);
+        peer.says(new Message.Transactions(List.of(rival)));
+        world.runFor(1_000);
+        assertThat(node.mempool().contains(rival.id())).isTrue();
+    }
+
+    @Test
     void shouldGiveATransactionThatTravelledOnlyInABlockThatIsAbandoned() {
         ScriptedPeer peer = peer(1);
         Transaction transaction = transfer(0);

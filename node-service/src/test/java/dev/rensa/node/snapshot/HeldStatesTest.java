@@ -66,6 +66,20 @@ class HeldStatesTest {
         assertThat(states).filteredOn(this::isServed).containsExactly(states.getLast());
     }
 
+    @Test
+    void shouldKeepAStateWhileABackupAsksForIt() {
+        CheckpointState state = server.stateAt(INTERVAL).orElseThrow();
+        server.keepFor(peer.key(), state);
+
+        passCheckpoints(3);
+
+        assertThat(cafe.chain().statePage(INTERVAL, new byte[0])).isEmpty();
+        assertThat(server.stateAt(INTERVAL).flatMap(kept -> kept.page(new byte[0], 1)))
+                .isPresent();
+        timers.pass(2 * HeldStates.PERIOD_MILLIS);
+        assertThat(server.stateAt(INTERVAL)).isEmpty();
+    }
+
     private CheckpointState beginDownload(JoinStranger from) {
         passCheckpoints(1);
         CheckpointState state = cafe.chain().committedStates().getFirst().state();

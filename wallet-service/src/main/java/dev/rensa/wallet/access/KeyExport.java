@@ -5,4 +5,9 @@ package dev.rensa.wallet.access;
 public interface KeyExport {
 
     boolean isAllowed();
+
+    /** Whether all keys may leave at once. */
+    default boolean allowsBackups() {
+        return isAllowed();
+    }
 }

@@ -71,7 +71,7 @@ public final class KeyRing {
         refresh();
     }
 
-    /** Whether no key is required. Only local requests are accepted in that case. */
+    /** Whether no key exists. Only local requests on a test network are accepted in that case. */
     public boolean isOpen() {
         return activeByHash.isEmpty() && !adminsElsewhere;
     }

@@ -111,7 +111,8 @@ public final class WalletDescription implements OASFilter {
     private static void describeStatuses(String path, Operation operation) {
         CommonErrors.add(operation, 400, "malformed-request");
         CommonErrors.add(operation, 401, "credentials-required or credentials-refused");
-        CommonErrors.add(operation, 403, "role-missing, key-limited, loopback-only or foreign-origin");
+        CommonErrors.add(
+                operation, 403, "role-missing, key-limited, loopback-only, admin-key-required or foreign-origin");
         CommonErrors.add(operation, 406, "not-acceptable");
         CommonErrors.addRetryAfter(CommonErrors.add(operation, 429, "too-many-requests"));
         CommonErrors.add(operation, 500, "internal-error or storage-failure");

@@ -7,6 +7,7 @@ import dev.rensa.wallet.access.AuditLog;
 import dev.rensa.wallet.access.KeyExport;
 import dev.rensa.wallet.access.KeyRing;
 import dev.rensa.wallet.api.caller.AccessSettings;
+import dev.rensa.wallet.node.Nodes;
 import io.quarkus.runtime.StartupEvent;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.event.Observes;
@@ -54,8 +55,8 @@ class AccessWiring {
 
     @Produces
     @ApplicationScoped
-    KeyExport keyExport() {
-        return config::keyExport;
+    KeyExport keyExport(Nodes nodes) {
+        return new ConfiguredExport(config.keyExport(), nodes::network);
     }
 
     @Produces
@@ -88,8 +89,8 @@ class AccessWiring {
 
     void warnIfOpen(@Observes StartupEvent event, KeyRing ring) {
         if (ring.isOpen()) {
-            LOG.warn("no API key is configured: only local requests are accepted, and any local process can "
-                    + "spend. Create a key with POST /keys or set rensa.wallet.access.admin-key");
+            LOG.warn("no API key is configured: on a test network any local process can spend, and on a real one "
+                    + "every call is refused. Set rensa.wallet.access.admin-key");
         }
     }
 

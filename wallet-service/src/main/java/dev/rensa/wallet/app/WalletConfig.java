@@ -189,7 +189,7 @@ public interface WalletConfig {
 
         /**
          * An administrator's key of 32 to 256 characters, as from {@code openssl rand -hex 32}. With it, every call
-         * needs a key.
+         * needs a key. A real network needs it, unless the wallet has another key or accepts tokens.
          */
         Optional<String> adminKey();
 
@@ -198,10 +198,10 @@ public interface WalletConfig {
 
         /**
          * Whether keys of wallets may leave through the API. With {@code false}, {@code POST /backup} is refused, and a
-         * new wallet's recovery words are never shown. Make backups with the wallet's program then.
+         * new wallet's recovery words are never shown. Without a value, a real network refuses only that call. The
+         * wallet's program always makes backups.
          */
-        @WithDefault("true")
-        boolean keyExport();
+        Optional<Boolean> keyExport();
 
         /** Host names under which a proxy on the same machine, or a sidecar in the same pod, forwards calls. */
         Optional<Set<String>> allowedHosts();

@@ -217,7 +217,7 @@ class WalletWiring {
 
     @Produces
     @Singleton
-    Nodes nodes(NodePool<Node> pool, Proofs proofs) {
+    Nodes nodes(NodePool<Node> pool, Proofs proofs, WalletDatabase database) {
         OwnNodes own = OwnNodes.parse(
                 config.ownNodes().orElse(List.of()),
                 listedNodes(),
@@ -228,7 +228,8 @@ class WalletWiring {
                         production,
                         config.networkHash().map(BlockHash::fromHex).orElse(null),
                         own,
-                        config.validBlocks().isPresent()),
+                        config.validBlocks().isPresent(),
+                        database.mayLoseCommits()),
                 clock);
         proofs.serve(() -> nodes.network().map(Network::hash));
         proofs.trust(nodes::isOwn);

@@ -33,6 +33,11 @@ final class NodeRanking {
         if (policy.production() && (status.development() || DevelopmentGenesis.is(network))) {
             return "its network has a public faucet key, which rensa.production does not allow";
         }
+        if (policy.mayLoseCommits() && !status.development() && !DevelopmentGenesis.is(network)) {
+            return "its network has no public faucet, and a crash of this wallet's database can lose payments and keys."
+                    + " Set fsync and synchronous_commit to on, and restart the wallet:"
+                    + " docs/operate/postgresql.md#what-the-database-needs";
+        }
         if (policy.hasValidBlocks() && StatusView.QUORUM.equals(status.consensus())) {
             return "it is on a quorum network, which rensa.wallet.valid-blocks does not suit. Use rensa.wallet.valid-for"
                     + " instead: docs/operate/upgrades.md#upgrade-to-09";

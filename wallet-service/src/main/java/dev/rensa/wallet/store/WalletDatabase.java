@@ -140,4 +140,11 @@ public final class WalletDatabase extends Database {
     public Optional<String> whyNotWritable() {
         return whyNotWritable("UPDATE event_counter SET last = last WHERE id = 1");
     }
+
+    /** Whether PostgreSQL confirms commits before they are on its disk. The wallet sets up SQLite itself. */
+    public boolean mayLoseCommits() {
+        return isShared()
+                && number("SELECT 1 WHERE 'off' IN (current_setting('fsync'), current_setting('synchronous_commit'))")
+                        == 1;
+    }
 }

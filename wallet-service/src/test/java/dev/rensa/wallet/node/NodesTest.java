@@ -273,6 +273,20 @@ class NodesTest {
     }
 
     @Test
+    void shouldUseADatabaseThatCanLoseCommitsOnlyOnATestNetwork() {
+        NodesPolicy lossy = new NodesPolicy(false, null, OwnNodes.FIRST, false, true);
+        FakeNode real = new FakeNode("http://real", FakeChain.production());
+        Nodes ofTest = new Nodes(() -> List.of(first), lossy, Clock.systemUTC());
+        Nodes ofReal = new Nodes(() -> List.of(real), lossy, Clock.systemUTC());
+
+        ofTest.refresh();
+        ofReal.refresh();
+
+        assertThat(ofTest.usable()).hasSize(1);
+        assertThatThrownBy(() -> ofReal.ask(Node::status)).hasMessageContaining("Set fsync");
+    }
+
+    @Test
     void shouldCountANodeOnceThatAnswersAtTwoAddresses() {
         Nodes nodes = nodes(first, new FakeNode("http://first-by-another-name", "http://first", main), second);
 

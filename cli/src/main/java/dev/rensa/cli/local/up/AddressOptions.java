@@ -40,8 +40,8 @@ final class AddressOptions {
     @Option(
             names = "--serve",
             paramLabel = "ADDRESS",
-            description = "open the wallet to tablets at this address; it then needs a key. The explorer opens too,"
-                    + " except among members")
+            description = "open the wallet to tablets at this address; it then needs a key. A test network without"
+                    + " members opens its explorer too")
     @Nullable
     String serve;
 
@@ -51,7 +51,10 @@ final class AddressOptions {
                     + " this machine. Use it behind a router, in a cloud or in WSL")
     boolean opensAll;
 
-    @Option(names = "--certificate", paramLabel = "FILE", description = "with --serve: a PEM certificate for HTTPS")
+    @Option(
+            names = "--certificate",
+            paramLabel = "FILE",
+            description = "with --serve: a PEM certificate for HTTPS, which a real network needs")
     @Nullable
     Path certificate;
 

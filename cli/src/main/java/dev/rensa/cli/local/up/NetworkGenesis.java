@@ -4,6 +4,7 @@ import dev.rensa.cli.local.DurableFiles;
 import dev.rensa.cli.local.LinkEntry;
 import dev.rensa.cli.local.NetworkHome;
 import dev.rensa.cli.local.NodeProgram;
+import dev.rensa.cli.local.RealNetwork;
 import dev.rensa.cli.local.UnfinishedStart;
 import dev.rensa.cli.local.ValidatorSecrets;
 import dev.rensa.cli.terminal.CommandFailure;
@@ -26,7 +27,8 @@ import java.util.Optional;
 /** Puts a genesis document and its validators' keys into a network's folder. Once it is there, nothing changes it. */
 final class NetworkGenesis {
 
-    private static final String FAUCET = "rns1p5az389tn2d5l9mxleq5upam5az80zvpaledj7pxm42es556alhtqd0av5m";
+    /** The smallest network that tolerates a faulty validator. */
+    private static final int DEFAULT_VALIDATORS = 4;
 
     private static final String USE_ANOTHER_FOLDER = "set RENSA_HOME to another folder and add --port-offset 100";
 
@@ -36,6 +38,22 @@ final class NetworkGenesis {
     NetworkGenesis(NetworkHome home, UpOptions options) {
         this.home = home;
         this.options = options;
+    }
+
+    /** Gives a new folder validators, unless the options choose its network. An existing network stays what it is. */
+    void chooseDefault() throws IOException {
+        if (options.choosesNetwork() || home.hasGenesis() || holdsDevelopmentNetwork(home)) {
+            return;
+        }
+        int validators = Math.min(DEFAULT_VALIDATORS, Objects.requireNonNullElse(options.nodes, DEFAULT_VALIDATORS));
+        Optional<String> unfinished = new UnfinishedStart(home).options();
+        if (unfinished.map(withValidators(validators)::equals).orElse(!home.wasStarted())) {
+            options.quorum = validators;
+        }
+    }
+
+    private String withValidators(int validators) {
+        return "--quorum " + validators + (options.rules == null ? "" : " --rules " + options.rules);
     }
 
     /** The number of validators that the options bring to this machine. */
@@ -48,14 +66,20 @@ final class NetworkGenesis {
     /** Refuses another network than the one that the folder holds. */
     void requireFit(boolean isRunning) throws IOException {
         Path chosen = options.genesis;
-        if (chosen == null && options.quorum == null) {
-            if (options.join == null) {
-                new UnfinishedStart(home).requireNone();
-            }
+        if (options.mines && home.hasGenesis()) {
+            throw other(home, "a network with its own genesis", "leave --mine out");
+        }
+        if (options.mines || options.join != null) {
             return;
         }
+        if (chosen == null && options.quorum == null) {
+            new UnfinishedStart(home).requireNone();
+            if (options.rules == null) {
+                return;
+            }
+        }
         if (!home.hasGenesis()) {
-            if (isRunning || holdsDevelopmentNetwork(home)) {
+            if (isRunning || holdsDevelopmentNetwork(home) || !options.choosesNetwork()) {
                 throw occupied(home, "the development network");
             }
             if (chosen != null) {
@@ -66,7 +90,8 @@ final class NetworkGenesis {
             if (Files.mismatch(chosen, home.genesis()) >= 0 && !describesOwnNetwork(chosen)) {
                 throw occupied(home, "another network than " + chosen);
             }
-        } else if (ValidatorSecrets.beside(home.genesis()).size() != validators()) {
+        } else if (options.quorum != null
+                && ValidatorSecrets.beside(home.genesis()).size() != validators()) {
             throw other(home, "a network with another number of validators", "leave --quorum out");
         } else if (options.rules != null
                 && !Optional.of(options.rules)
@@ -92,8 +117,7 @@ final class NetworkGenesis {
         if (options.genesis != null) {
             new UnfinishedStart(home).begin("--genesis " + options.genesis.toAbsolutePath());
         } else if (options.quorum != null) {
-            new UnfinishedStart(home)
-                    .begin("--quorum " + options.quorum + (options.rules == null ? "" : " --rules " + options.rules));
+            new UnfinishedStart(home).begin(withValidators(options.quorum));
         }
     }
 
@@ -140,11 +164,9 @@ final class NetworkGenesis {
         DurableFiles.deleteTree(made);
     }
 
-    /** The development network and those of {@code --quorum} give coins to the faucet's well-known account. */
-    boolean hasFaucet() throws IOException {
-        return DurableFiles.readValue(home.genesis())
-                .map(text -> text.contains(FAUCET))
-                .orElse(true);
+    /** Whether the folder's network, or the one that the options bring, lacks the public faucet. */
+    boolean isReal() throws IOException {
+        return RealNetwork.isIn(home.hasGenesis() || options.genesis == null ? home.genesis() : options.genesis);
     }
 
     static Genesis parse(Path file) throws IOException {

@@ -1,6 +1,5 @@
 package dev.rensa.cli.local.up;
 
-import dev.rensa.cli.local.DurableFiles;
 import dev.rensa.cli.local.FolderGroup;
 import dev.rensa.cli.local.HealthWait;
 import dev.rensa.cli.local.HomeAccess;
@@ -12,13 +11,13 @@ import dev.rensa.cli.local.NetworkSettings;
 import dev.rensa.cli.local.NodeProgram;
 import dev.rensa.cli.local.ProcessName;
 import dev.rensa.cli.local.ProcessTable;
+import dev.rensa.cli.local.RealNetwork;
 import dev.rensa.cli.local.RunningProcess;
 import dev.rensa.cli.terminal.CommandFailure;
 import dev.rensa.cli.terminal.Terminal;
 import dev.rensa.protocol.member.InvalidMemberException;
 import dev.rensa.protocol.quorum.FaultTolerance;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -45,7 +44,7 @@ public final class NetworkStart {
     public NetworkSettings run() throws IOException {
         NetworkSettings network = start();
         if (!options.onlyChecks) {
-            new StartReport(home, network, terminal).print(genesis.hasFaucet());
+            new StartReport(home, network, terminal).print();
         }
         return network;
     }
@@ -83,6 +82,7 @@ public final class NetworkStart {
 
     /** The user and the peer are asked last, when nothing else can refuse the start. */
     private NetworkSettings decide(StartPlan plan) throws IOException {
+        genesis.chooseDefault();
         genesis.requireFit(processes.anyRuns());
         Founding founding = null;
         Joining joining = null;
@@ -148,6 +148,10 @@ public final class NetworkStart {
             throw CommandFailure.usage(
                     "A member runs one node, because the others admit only its key: leave --nodes out.");
         }
+        if (plan.bringsRealGenesis() || genesis.isReal()) {
+            RealNetwork.requireNoLab(network);
+            RealNetwork.requireTls(network.links());
+        }
         if (!running.isEmpty()) {
             requireExtension(home.settings(), network);
             requireFreeNewAddresses(network);
@@ -210,7 +214,6 @@ public final class NetworkStart {
                     running.stream().filter(each -> !each.name().isNode()).toList(), _ -> {});
         }
         home.hideFromGit(terminal);
-        createWalletKey(network);
         boolean hadMembers = home.hasMembers();
         if (!plan.entersNetwork()) {
             genesis.begin();
@@ -250,15 +253,6 @@ public final class NetworkStart {
         }
         if (!outdated.isEmpty()) {
             processes.stop(outdated, line -> terminal.announce("  " + line + ", and restarts with its new settings"));
-        }
-    }
-
-    private void createWalletKey(NetworkSettings network) throws IOException {
-        if (network.links().has(LinkEntry.SERVE)
-                && !Files.exists(home.walletKeyFile())
-                && !home.userSettings(ProcessName.WALLET).hasWalletKey()) {
-            byte[] key = (OwnKey.randomSecret() + "\n").getBytes(StandardCharsets.UTF_8);
-            DurableFiles.writeSecret(home.walletKeyFile(), key);
         }
     }
 

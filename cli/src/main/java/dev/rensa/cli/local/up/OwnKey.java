@@ -84,7 +84,7 @@ final class OwnKey {
         return new OwnKey(randomSecret(), Optional.empty(), home.ownKeyFile());
     }
 
-    static String randomSecret() {
+    private static String randomSecret() {
         byte[] random = new byte[PrivateKey.LENGTH];
         new SecureRandom().nextBytes(random);
         return HexFormat.of().formatHex(random);

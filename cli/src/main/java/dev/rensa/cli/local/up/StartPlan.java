@@ -5,6 +5,7 @@ import dev.rensa.cli.local.LinkEntry;
 import dev.rensa.cli.local.NetworkHome;
 import dev.rensa.cli.local.NetworkSettings;
 import dev.rensa.cli.local.OutsideLinks;
+import dev.rensa.cli.local.RealNetwork;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.member.MemberLine;
 import dev.rensa.protocol.text.DocumentText;
@@ -95,6 +96,10 @@ final class StartPlan {
 
     void useGenesis(Path file) throws IOException {
         genesis = Optional.of(DocumentText.decodeExactly(Files.readAllBytes(file)));
+    }
+
+    boolean bringsRealGenesis() {
+        return genesis.filter(RealNetwork::is).isPresent();
     }
 
     /** The settings come first, because they keep a half-written folder from starting as another network. */

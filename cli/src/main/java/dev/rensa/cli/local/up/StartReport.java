@@ -24,7 +24,8 @@ record StartReport(NetworkHome home, NetworkSettings network, Terminal terminal)
         return String.format(Locale.ROOT, "  %-10s %s", label, text);
     }
 
-    void print(boolean hasFaucet) throws IOException {
+    void print() throws IOException {
+        boolean hasFaucet = !home.isReal();
         terminal.say("");
         network.names().forEach(name -> terminal.say(row(name, network.url(name))));
         terminal.say("");
@@ -32,7 +33,8 @@ record StartReport(NetworkHome home, NetworkSettings network, Terminal terminal)
             FirstNode.ask(network, "/status").ifPresent(this::showRole);
             terminal.say("./rensa status shows the peers. ./rensa down stops the services of this machine.");
         } else {
-            terminal.say("./rensa demo plays a payment, a crash and a recovery. ./rensa down stops the network.");
+            terminal.say((hasFaucet ? "./rensa demo plays a payment, a crash and a recovery. " : "")
+                    + "./rensa down stops the network.");
             if (home.hasGenesis()) {
                 terminal.say("docs/shop/tutorial.md opens a café with points. ./rensa help lists the commands.");
             }
@@ -45,6 +47,7 @@ record StartReport(NetworkHome home, NetworkSettings network, Terminal terminal)
                         ? "Open the wallet, press Get 10 test coins, and watch them travel in the explorer."
                         : "Open the wallet, make a payment, and watch it travel in the explorer.");
         showTill();
+        showKeys();
         showInvitation();
         IsolationWarning.print(network, terminal);
     }
@@ -80,7 +83,7 @@ record StartReport(NetworkHome home, NetworkSettings network, Terminal terminal)
                         row("explorer", network.servedUrl(ProcessName.EXPLORER).orElseThrow()));
                 terminal.say("The explorer shows the whole ledger, and needs no key.");
             } else {
-                terminal.say("The explorer stays on this machine, because only members may read the ledger.");
+                terminal.say("The explorer stays on this machine, because it would show the ledger without a key.");
             }
             TerminalQr.print(till, terminal);
             if (!network.links().has(LinkEntry.CERTIFICATE)) {
@@ -89,10 +92,16 @@ record StartReport(NetworkHome home, NetworkSettings network, Terminal terminal)
                                 + " refuse the camera.");
             }
         }
+    }
+
+    private void showKeys() throws IOException {
         if (Files.exists(home.walletKeyFile())
                 && !home.userSettings(ProcessName.WALLET).hasWalletKey()) {
             terminal.say("The wallet needs an API key. The administrator's is in " + home.walletKeyFile()
                     + ", where ./rensa finds it.");
+        }
+        if (Files.exists(home.nodesKeyFile())) {
+            terminal.say("The nodes' admin key is in " + home.nodesKeyFile() + ", where ./rensa finds it.");
         }
     }
 

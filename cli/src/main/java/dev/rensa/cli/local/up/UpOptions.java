@@ -23,22 +23,27 @@ public final class UpOptions {
     @Option(
             names = "--quorum",
             paramLabel = "N",
-            description = "N validators (1 to 9) make blocks final by votes, instead of mining. Further nodes only"
+            description = "1 to 9 validators (default: 4, or all nodes if there are fewer). Further nodes only"
                     + " follow them")
     @Nullable
     Integer quorum;
 
     @Option(
+            names = "--mine",
+            description = "nodes that mine instead, for learning: payments take half a minute, and can be undone")
+    boolean mines;
+
+    @Option(
             names = "--nodes",
             paramLabel = "N",
-            description = "1 to 9 nodes (default: 3, and at least all validators); a running network can get more")
+            description = "1 to 9 nodes (default: all validators, and at least 3); a running network can get more")
     @Nullable
     Integer nodes;
 
     @Option(
             names = "--rules",
             paramLabel = "N",
-            description = "with --quorum: 4 has joint accounts and holds (default), 3 refunds, 2 assets")
+            description = "of new validators: 4 has joint accounts and holds (default), 3 refunds, 2 assets")
     @Nullable
     Integer rules;
 
@@ -104,8 +109,8 @@ public final class UpOptions {
     @Option(
             names = "--lab",
             negatable = true,
-            description = "whether connections between nodes can be disturbed on purpose (default: yes; with"
-                    + " --genesis no)")
+            description = "whether connections between nodes can be disturbed on purpose in a test network (default:"
+                    + " yes; with --genesis no)")
     @Nullable
     Boolean lab;
 
@@ -149,9 +154,16 @@ public final class UpOptions {
             throw CommandFailure.usage(validator + " holds the keys of several validators. --validator takes a folder"
                     + " from ./rensa validator-key.");
         }
-        if (rules != null && quorum == null) {
-            throw CommandFailure.usage("--rules needs --quorum.");
+        if (mines && (quorum != null || genesis != null || join != null)) {
+            throw CommandFailure.usage("--mine makes a network of miners: leave --quorum, --genesis and --join out.");
         }
+        if (rules != null && quorum == null && choosesNetwork()) {
+            throw CommandFailure.usage("--rules is for new validators: leave --mine, --genesis and --join out.");
+        }
+    }
+
+    boolean choosesNetwork() {
+        return mines || quorum != null || genesis != null || join != null;
     }
 
     /** The settings of a folder with these options, which name so many validators. */
@@ -188,7 +200,7 @@ public final class UpOptions {
                 plan.links());
     }
 
-    /** A new network with test coins has the lab. A network of your own has it only on request. */
+    /** A new network with test coins has the lab. A test network of your own has it only on request. */
     private boolean hasLabByDefault(NetworkHome home, NetworkSettings last) {
         if (home.hasGenesis()) {
             return last.hasLab();

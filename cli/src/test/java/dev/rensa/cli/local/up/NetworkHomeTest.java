@@ -38,6 +38,28 @@ class NetworkHomeTest {
         assertThat(TestHome.options("").applyTo(test.home, 0).hasLab()).isEqualTo(lab);
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "other, '', '', 4",
+        "other, '', --nodes 2, 2",
+        "other, '', --nodes 6 --rules 3, 4",
+        "other, '', --mine, 0",
+        "network.properties, nodes=3, '', 0",
+        "node-1/chain/blocks, '', '', 0",
+        "network/genesis.json, {}, '', 0",
+        "network/unfinished-start, --mine, '', 0",
+        "network/unfinished-start, --quorum 4, '', 4"
+    })
+    void shouldGiveOnlyANewFolderValidatorsByDefault(String file, String content, String options, int validators)
+            throws IOException {
+        test.write(file, content);
+        NetworkGenesis genesis = new NetworkGenesis(test.home, TestHome.options(options));
+
+        genesis.chooseDefault();
+
+        assertThat(genesis.validators()).isEqualTo(validators);
+    }
+
     @Test
     void shouldLetNoOptionOverrideAnother() {
         UpOptions options = TestHome.options("--wallet-port 5000 --port-offset 100 --nodes 3 --quorum 4");
@@ -54,6 +76,10 @@ class NetworkHomeTest {
         "node-2/chain/blocks, --quorum 4, holds the development network",
         "other, --genesis OWN, is invalid",
         "other, --genesis OWN --quorum 4, leave one of them out",
+        "network/genesis.json, --mine, leave --mine out",
+        "other, --mine --quorum 4, leave --quorum",
+        "other, --mine --rules 2, is for new validators",
+        "node-2/chain/blocks, --rules 2, holds the development network",
         "other, --wallet-port 70000, ports go from 1 to 65535"
     })
     void shouldRefuseBeforeItRemembersAnything(String existing, String line, String reason) throws IOException {
@@ -67,10 +93,10 @@ class NetworkHomeTest {
 
     @Test
     void shouldNotTurnAnUnfinishedStartIntoTheDevelopmentNetwork() throws IOException {
-        new NetworkGenesis(test.home, TestHome.options("--quorum 4")).begin();
+        new NetworkGenesis(test.home, TestHome.options("--quorum 5")).begin();
 
         assertThatThrownBy(new NetworkStart(test.home, TestHome.options(""), test.terminal)::run)
-                .hasMessageContaining("./rensa up --quorum 4,");
+                .hasMessageContaining("./rensa up --quorum 5,");
     }
 
     @Test

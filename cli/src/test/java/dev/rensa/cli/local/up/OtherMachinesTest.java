@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.zxing.qrcode.decoder.Decoder;
+import dev.rensa.cli.local.AdminKeys;
 import dev.rensa.cli.local.LaunchSettings;
 import dev.rensa.cli.local.LinkEntry;
 import dev.rensa.cli.local.OutsideLinks;
 import dev.rensa.cli.local.ProcessName;
 import dev.rensa.cli.local.TestHome;
 import dev.rensa.cli.local.restore.AgreedRestore;
+import dev.rensa.cli.training.TrainingGenesis;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PrivateKey;
 import dev.rensa.protocol.crypto.PublicKey;
@@ -197,6 +199,8 @@ class OtherMachinesTest {
         "--certificate c, need each other",
         "--join join123456789abc, checksum",
         "--validator '@/shop', needs --genesis or --join",
+        "--genesis '@/own/genesis.json' --lab, --no-lab",
+        "--genesis '@/own/genesis.json' --serve 203.0.113.7 --all-addresses, only with HTTPS",
         "--genesis '@/own/genesis.json' --nodes 2, runs one node"
     })
     void shouldNameTheCauseAndChangeNothing(String options, String cause) {
@@ -225,7 +229,7 @@ class OtherMachinesTest {
     @Test
     void shouldStayClosedAfterTheLossOfAListThatWasCopiedIn() throws IOException {
         test.write("network/members.txt", bank.toString());
-        start("");
+        start("--mine");
         Files.delete(test.home.membersFile());
 
         assertRefused("", "would admit everybody");
@@ -278,7 +282,7 @@ class OtherMachinesTest {
 
     @Test
     void shouldRememberAnAddressUntilItIsTakenBack() throws IOException {
-        start("--listen localhost");
+        start("--mine --listen localhost");
         start("");
         assertThat(settings(NODE)).containsEntry("rensa.peer.advertised-host", "localhost");
         assertThat(settings(ProcessName.node(2))).doesNotContainKey("rensa.peer.advertised-host");
@@ -301,7 +305,7 @@ class OtherMachinesTest {
 
     @Test
     void shouldOpenAllAddressesOnlyForTheAddressThatWasGivenWithThatOption() throws IOException {
-        start("--listen " + ABSENT + " --serve " + ABSENT + " --all-addresses");
+        start("--mine --listen " + ABSENT + " --serve " + ABSENT + " --all-addresses");
         start("");
         assertThat(settings(NODE))
                 .containsEntry("rensa.peer.host", "0.0.0.0")
@@ -341,6 +345,46 @@ class OtherMachinesTest {
 
         test.write("explorer/config/application.properties", "rensa.serve.host=" + ABSENT);
         assertThat(settings(ProcessName.EXPLORER)).containsEntry("rensa.serve.host", ABSENT);
+    }
+
+    @Test
+    void shouldGiveARealNetworkKeysAtEveryStartThatLacksThem() throws IOException {
+        found();
+        String first = Files.readString(test.home.nodesKeyFile());
+        Files.delete(test.home.walletKeyFile());
+
+        assertThatThrownBy(() -> test.processes().start(List.of(NODE, ProcessName.WALLET)))
+                .hasMessageContaining("has ended with status 3");
+
+        assertThat(test.home.nodesKeyFile()).hasContent(first);
+        assertThat(Files.getPosixFilePermissions(test.home.nodesKeyFile())).hasSize(2);
+        assertThat(settings(NODE))
+                .containsEntry("rensa.admin-key-file", test.home.nodesKeyFile().toString());
+        assertThat(settings(ProcessName.WALLET)).containsKey("rensa.wallet.access.admin-key-file");
+        assertThat(AdminKeys.fileForNode("http://127.0.0.1:8048", test.home)).isPresent();
+        assertThat(AdminKeys.fileForNode("http://node.example:8048", test.home)).isEmpty();
+    }
+
+    @Test
+    void shouldGiveATestNetworkNoKeys() throws IOException {
+        test.write(
+                "network/genesis.json",
+                GenesisDocument.of(TrainingGenesis.of(new Validators(List.of(bank.key()))))
+                        .toJson());
+
+        start("--lab");
+
+        assertThat(test.home.nodesKeyFile()).doesNotExist();
+        assertThat(test.home.walletKeyFile()).doesNotExist();
+    }
+
+    @Test
+    void shouldServeNeitherTheExplorerNorPlainHttpOnARealNetwork() throws IOException {
+        test.write("network/genesis.json", GenesisDocument.of(genesis).toJson());
+        test.home.remember(test.home.settings().with(OutsideLinks.NONE.with(LinkEntry.SERVE, ABSENT)));
+
+        assertThat(settings(ProcessName.EXPLORER)).doesNotContainKey("rensa.serve.host");
+        assertRefused("", "only with HTTPS");
     }
 
     @Test

@@ -1,6 +1,7 @@
 package dev.rensa.protocol.api;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.rensa.protocol.address.Address;
 import dev.rensa.protocol.transaction.CoinTransaction;
 import dev.rensa.protocol.transaction.Transaction;
@@ -11,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A signed transaction as JSON: either {@code raw}, its canonical bytes in hexadecimal, or all the other fields. The
  * additional fields of a {@link TransactionView} are ignored, so one node's response can be submitted to another.
- * A transaction of version 2, or of a joint account, has only the form {@code raw}.
+ * A transaction of version 2 has only the form {@code raw}.
  *
  * <p>It has no constraints: the node checks it while it builds the transaction, because submission must be cheap.
  *
@@ -22,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param validUntil last height at which it may be mined; 0 (no limit) when left out
  * @param memo up to 256 bytes of UTF-8, empty when left out
  * @param signature 64 bytes in hexadecimal
+ * @param joint only if the sender is a joint account. {@code signature} may then be left out
  */
 @JsonIgnoreProperties({"id", "size", "state", "block", "height", "index", "confirmations", "missingNonce", "final"})
 // Generators call the parameters of the operation `transaction` TransactionRequest too.
@@ -41,11 +43,12 @@ public record TransactionRequest(
         @Nullable Long fee,
         @Nullable Long validUntil,
         @Nullable String memo,
-        @Nullable String signature) {
+        @Nullable String signature,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable JointView joint) {
 
     /** A request that carries the canonical bytes. */
     public static TransactionRequest ofRaw(String rawHex) {
-        return new TransactionRequest(rawHex, null, null, null, null, null, null, null, null, null);
+        return new TransactionRequest(rawHex, null, null, null, null, null, null, null, null, null, null);
     }
 
     /** A request with the fields of a coin payment, without an empty memo or a {@code validUntil} of 0; else raw. */
@@ -63,6 +66,7 @@ public record TransactionRequest(
                 transaction.fee().mon(),
                 transaction.validUntil() == 0 ? null : transaction.validUntil(),
                 transaction.memo().isEmpty() ? null : transaction.memo(),
-                transaction.signature().toHex());
+                transaction.signature().toHex(),
+                null);
     }
 }

@@ -45,6 +45,7 @@ class TransactionViewTest {
         TransactionRequest request = JSON.readValue(JSON.writeValueAsString(WAITING), TransactionRequest.class);
 
         assertThat(request)
-                .isEqualTo(new TransactionRequest(null, "9761e22f", "rns1a", 7L, "rns1b", 5L, 1L, 0L, "memo", "5e"));
+                .isEqualTo(
+                        new TransactionRequest(null, "9761e22f", "rns1a", 7L, "rns1b", 5L, 1L, 0L, "memo", "5e", null));
     }
 }

@@ -4,6 +4,7 @@ import dev.rensa.service.http.HttpProblem;
 import dev.rensa.service.http.ProblemException;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * Prevents web pages from using a service through the browser of an authorised user.
@@ -40,6 +41,23 @@ public record BrowserGuard(Set<String> allowedHosts, String setting, boolean acc
                     + "use localhost, or add the name to " + setting);
         }
         return Optional.empty();
+    }
+
+    /**
+     * The problem of a browser's call under an unknown name, from any address. It suits a service that programs call
+     * under names that it cannot know.
+     *
+     * <p>Rebinding needs plain HTTP, because the service has no certificate for the page's name. A browser always sends
+     * {@code Accept-Language}, but {@code Sec-Fetch-Mode} only with HTTPS or to localhost. A page can neither remove
+     * the first header nor add the second.
+     */
+    public Optional<ProblemException> refusalOfBrowser(RequestOrigin origin, Predicate<String> hasHeader) {
+        String host = origin.hostName();
+        boolean mayBeRebound = hasHeader.test("Accept-Language") && !hasHeader.test("Sec-Fetch-Mode");
+        return mayBeRebound && !host.equals("localhost") && !allowedHosts.contains(host) && !needsNoDns(origin, true)
+                ? refuse(
+                        "a browser calls under an unknown name: use HTTPS or an address, or add the name to " + setting)
+                : Optional.empty();
     }
 
     private static boolean needsNoDns(RequestOrigin origin, boolean reads) {

@@ -1,5 +1,6 @@
 package dev.rensa.node.api.history;
 
+import dev.rensa.node.chain.state.CheckpointState;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -13,6 +14,9 @@ public interface HistoryControl {
 
     /** The end of a backup, above which no block is deleted. */
     OptionalLong backupHeight();
+
+    /** The state after a block. The node keeps it while a backup goes on asking for it. */
+    Optional<CheckpointState> stateForBackup(long height);
 
     /** Sets that height, or removes it. */
     CompletionStage<?> waitForBackup(OptionalLong height);

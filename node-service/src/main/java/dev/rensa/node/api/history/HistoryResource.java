@@ -50,8 +50,9 @@ public class HistoryResource implements HistoryApi {
 
     @Override
     public byte[] statePage(long height, @Nullable String after) {
-        return chain.statePage(
-                        height, after == null ? new byte[0] : HexFormat.of().parseHex(after))
+        byte[] key = after == null ? new byte[0] : HexFormat.of().parseHex(after);
+        return control.stateForBackup(height)
+                .flatMap(state -> state.page(key, ChainView.STATE_PAGE_BYTES))
                 .orElseThrow(() -> new ProblemException(
                         RejectionReason.NOT_FOUND, "this node does not keep the state after block " + height));
     }

@@ -63,8 +63,8 @@ public interface NodeConfig {
 
     /**
      * {@code true} lets a quorum of the validators make the first start, within an hour of the genesis. With
-     * {@code false}, empty validators wait for a restore or a confirmation. In production they do so from 14 days after
-     * the genesis, with any value or none.
+     * {@code false}, empty validators wait for a restore or a confirmation. On a real network they do so from 14 days
+     * after the genesis, with any value or none.
      */
     Optional<Boolean> newNetwork();
 
@@ -83,8 +83,7 @@ public interface NodeConfig {
     String logFormat();
 
     /**
-     * Whether the node runs in production. It then refuses the lab, and the development network, whose faucet key is
-     * public. Large steps of ledger time need a confirmation.
+     * Whether the node runs in production. It then refuses the lab, and a test network, whose faucet key is public.
      */
     @WithDefault("false")
     boolean production();
@@ -96,7 +95,7 @@ public interface NodeConfig {
     @WithDefault("10000")
     int maxReorgDepth();
 
-    /** The key for administrative calls. Without one, they are allowed only on loopback. */
+    /** The key for administrative calls. Without one, a test network allows them on loopback, and a real one never. */
     Optional<String> adminKey();
 
     /** File with the admin key, instead. If the file does not exist, the node refuses all administrative calls. */
@@ -348,7 +347,7 @@ public interface NodeConfig {
         @WithDefault("256")
         int maxEventClients();
 
-        /** Additional host names that local clients may use to call the node, such as that of a local reverse proxy. */
+        /** Host names under which a proxy on the same machine, or a browser without HTTPS, may call the node. */
         Optional<List<String>> allowedHosts();
     }
 

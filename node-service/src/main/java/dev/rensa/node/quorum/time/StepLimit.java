@@ -14,7 +14,7 @@ import java.util.function.LongPredicate;
  * Limits how far one block moves ledger time. Clocks with a common source can all be wrong, and ledger time never
  * goes back.
  *
- * @param isEnforced true in production
+ * @param isEnforced true on a network without the public faucet
  * @param confirmed a date that the operator has checked
  */
 public record StepLimit(boolean isEnforced, Optional<LocalDate> confirmed) {

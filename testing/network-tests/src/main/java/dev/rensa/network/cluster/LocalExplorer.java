@@ -19,6 +19,9 @@ public final class LocalExplorer extends LocalService implements AutoCloseable {
      */
     public LocalExplorer(LocalNetwork network, String name, Map<String, String> settings) {
         this(network.directory(), network.nodes().stream().map(LocalNode::url).toList(), name, settings);
+        if (network.isReal()) {
+            this.settings.putIfAbsent("rensa.explorer.lab.node-admin-key", ADMIN_KEY);
+        }
     }
 
     /** The same for any nodes. Its data and its log lie in the directory. */

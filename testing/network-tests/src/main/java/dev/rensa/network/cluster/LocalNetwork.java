@@ -1,5 +1,6 @@
 package dev.rensa.network.cluster;
 
+import dev.rensa.protocol.genesis.DevelopmentGenesis;
 import dev.rensa.protocol.genesis.Genesis;
 import dev.rensa.protocol.genesis.GenesisDocument;
 import java.io.IOException;
@@ -21,6 +22,7 @@ public final class LocalNetwork implements AutoCloseable {
 
     private final List<LocalNode> nodes = new ArrayList<>();
     private final Path directory;
+    private final boolean isReal;
 
     /**
      * Prepares nodes; none is started.
@@ -29,6 +31,7 @@ public final class LocalNetwork implements AutoCloseable {
      */
     public LocalNetwork(Path directory, int nodeCount, Genesis genesis, Map<String, String> settings) {
         this.directory = directory;
+        this.isReal = !DevelopmentGenesis.isOpenToAll(genesis);
         Path genesisFile = directory.resolve("genesis.json");
         try {
             Files.createDirectories(directory);
@@ -38,6 +41,9 @@ public final class LocalNetwork implements AutoCloseable {
         }
         List<Integer> ports = LocalPorts.free(3 * nodeCount);
         Map<String, String> shared = new HashMap<>(settings);
+        if (isReal) {
+            shared.putIfAbsent("rensa.admin-key", LocalService.ADMIN_KEY);
+        }
         shared.put("rensa.genesis-file", genesisFile.toString());
         shared.put(
                 "rensa.discovery.static",
@@ -126,6 +132,11 @@ public final class LocalNetwork implements AutoCloseable {
 
     public List<LocalNode> running() {
         return nodes.stream().filter(LocalNode::isRunning).toList();
+    }
+
+    /** Whether it lacks the faucet, so that its services need keys. */
+    boolean isReal() {
+        return isReal;
     }
 
     public Path directory() {

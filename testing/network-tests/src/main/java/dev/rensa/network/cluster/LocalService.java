@@ -1,17 +1,23 @@
 package dev.rensa.network.cluster;
 
 import dev.rensa.cli.local.HealthProbe;
+import dev.rensa.cli.rest.JsonClient;
+import dev.rensa.protocol.api.route.NodeApi;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A node, wallet or explorer that keeps its ports and its data through restarts. */
 public abstract class LocalService {
+
+    /** The admin key of nodes and wallets on a network without the faucet, unless a test sets its own. */
+    public static final String ADMIN_KEY = "the-admin-key-of-a-network-without-the-faucet";
 
     /** The system properties of the next start. */
     final Map<String, String> settings;
@@ -37,6 +43,15 @@ public abstract class LocalService {
         this.settings = new HashMap<>(settings);
         this.settings.put("quarkus.http.port", Integer.toString(httpPort));
         this.settings.put("quarkus.management.port", Integer.toString(managementPort));
+    }
+
+    /** A client that sends {@link #ADMIN_KEY} to a node or a wallet. A service without a key ignores it. */
+    public static JsonClient withAdminKey(URI service) {
+        return new JsonClient(
+                service.toString(),
+                _ -> Optional.empty(),
+                Duration.ofMinutes(1),
+                Map.of(NodeApi.ADMIN_KEY_HEADER, ADMIN_KEY, "X-Rensa-Api-Key", ADMIN_KEY));
     }
 
     /** Starts the process without waiting for it. */

@@ -23,11 +23,15 @@ public final class LocalWallet extends LocalService implements AutoCloseable {
      */
     public LocalWallet(LocalNetwork network, String name, Map<String, String> settings) {
         super("wallet-service", name, LocalPorts.free(2), network.directory(), settings);
-        String key = settings.get(ADMIN_KEY_SETTING);
+        if (network.isReal()) {
+            this.settings.putIfAbsent(ADMIN_KEY_SETTING, ADMIN_KEY);
+            this.settings.putIfAbsent("rensa.wallet.access.key-export", "true");
+        }
+        String key = this.settings.get(ADMIN_KEY_SETTING);
         // Tests see every failure of the wallet, so the client repeats nothing.
         Rensa.Builder builder =
                 Rensa.builder(url().toString()).retryTime(Duration.ZERO).timeout(Duration.ofMinutes(1));
-        this.client = (key == null ? builder : builder.apiKey(key)).build();
+        this.client = (key == null || key.isEmpty() ? builder : builder.apiKey(key)).build();
         this.settings.putIfAbsent(
                 "rensa.wallet.nodes",
                 network.nodes().stream().map(node -> node.url().toString()).collect(Collectors.joining(",")));

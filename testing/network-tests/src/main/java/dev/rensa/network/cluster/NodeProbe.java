@@ -18,8 +18,12 @@ public final class NodeProbe extends NodeClient {
     private final JsonClient http;
 
     public NodeProbe(String name, URI base) {
-        super(name, base);
-        this.http = new JsonClient(base);
+        this(name, LocalService.withAdminKey(base));
+    }
+
+    private NodeProbe(String name, JsonClient http) {
+        super(name, http);
+        this.http = http;
     }
 
     /** Size of the mempool, and the transaction that pays best. */

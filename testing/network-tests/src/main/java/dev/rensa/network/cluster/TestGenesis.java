@@ -18,6 +18,9 @@ public final class TestGenesis {
     private static final long COINS_EACH = 1_000_000;
     private static final long START_MILLIS = 1_767_225_600_000L;
 
+    /** Without the faucet, validators begin only a recent genesis by themselves. */
+    private static final long FOUNDING_MILLIS = System.currentTimeMillis();
+
     private TestGenesis() {}
 
     /**
@@ -65,7 +68,7 @@ public final class TestGenesis {
             List<FundedAccount> accounts,
             int rules) {
         QuorumRules quorum = new QuorumRules(ValidatorKeys.first(validators), 60_000, rules);
-        return TrainingGenesis.of(name, START_MILLIS, spacingMillis, maxBlockBytes, allocations(accounts), quorum);
+        return TrainingGenesis.of(name, FOUNDING_MILLIS, spacingMillis, maxBlockBytes, allocations(accounts), quorum);
     }
 
     private static List<Allocation> allocations(List<FundedAccount> accounts) {

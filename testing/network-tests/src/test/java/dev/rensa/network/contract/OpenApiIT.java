@@ -9,6 +9,7 @@ import dev.rensa.client.RensaWallet;
 import dev.rensa.client.request.NewWallet;
 import dev.rensa.network.cluster.LocalExplorer;
 import dev.rensa.network.cluster.LocalNetwork;
+import dev.rensa.network.cluster.LocalService;
 import dev.rensa.network.cluster.LocalWallet;
 import dev.rensa.network.cluster.TestGenesis;
 import dev.rensa.network.contract.DescribedService.Operation;
@@ -74,7 +75,7 @@ class OpenApiIT {
 
     @BeforeAll
     void startServices(@TempDir Path work, @TempDir Path data) throws IOException {
-        tools = ClientTools.in(work, Map.of("WALLET_KEY", KEY));
+        tools = ClientTools.in(work, Map.of("WALLET_KEY", KEY, "RENSA_ADMIN_KEY", LocalService.ADMIN_KEY));
         Genesis genesis = TestGenesis.of("contract", EXPECTED_HASHES, Block.MAX_TRANSACTION_BYTES / 8, List.of());
         network = new LocalNetwork(data, 2, genesis, NODE);
         wallet = new LocalWallet(network, "wallet", WALLET);

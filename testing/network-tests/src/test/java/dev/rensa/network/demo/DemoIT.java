@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What the README promises: {@code ./rensa up}, {@code ./rensa demo}, {@code ./rensa down}. */
+/** What the tour promises: {@code ./rensa up --mine}, {@code ./rensa demo}, {@code ./rensa down}. */
 @Tag("long")
 class DemoIT {
     private static final int PORT_OFFSET = LocalPorts.freeOffset();
@@ -28,7 +28,7 @@ class DemoIT {
                 .with("RENSA_HOME", home);
         // These processes end before the optimising compiler pays off.
         var up = rensa.with("JAVA_TOOL_OPTIONS", "-XX:TieredStopAtLevel=1")
-                .run("up", "--no-build", "--port-offset", "" + PORT_OFFSET);
+                .run("up", "--mine", "--no-build", "--port-offset", "" + PORT_OFFSET);
         System.out.println(up.output());
         assertThat(up.exitCode()).isZero();
     }

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code rensa up --quorum 4} from the archive, its demo and the tutorial. The tests share one network, in any order. */
+/** Plain {@code rensa up} from the archive, its demo and the tutorial. The tests share one network, in any order. */
 @Tag("long")
 class QuorumDemoIT {
     private static final int PORT_OFFSET = LocalPorts.freeOffset();
@@ -58,7 +58,7 @@ class QuorumDemoIT {
                 .with("RENSA_HOME", home);
         // These processes end before the optimising compiler pays off.
         var up = rensa.with("JAVA_TOOL_OPTIONS", "-XX:TieredStopAtLevel=1")
-                .run("up", "--quorum", "4", "--no-build", "--port-offset", "" + PORT_OFFSET);
+                .run("up", "--no-build", "--port-offset", "" + PORT_OFFSET);
         System.out.println(up.output());
         assertThat(up.exitCode()).isZero();
     }

@@ -15,7 +15,7 @@ class TutorialTest {
         Tutorial japanese = Tutorial.read("shop/tutorial.ja.md");
 
         assertThat(japanese.blocks()).isNotEmpty().isEqualTo(english.blocks());
-        assertThat(indented(japanese)).isEqualTo(indented(english)).contains("    ./rensa up --quorum 4");
+        assertThat(indented(japanese)).isEqualTo(indented(english)).contains("    ./rensa up");
     }
 
     @Test

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.rensa.fixture.Patience;
 import dev.rensa.network.cluster.Await;
+import dev.rensa.network.cluster.LocalService;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -50,7 +51,9 @@ final class PatientClient {
     }
 
     private HttpRequest.Builder request(String path) {
-        return HttpRequest.newBuilder(service.resolve(path)).timeout(Duration.ofSeconds(10));
+        return HttpRequest.newBuilder(service.resolve(path))
+                .header("X-Rensa-Api-Key", LocalService.ADMIN_KEY)
+                .timeout(Duration.ofSeconds(10));
     }
 
     private HttpRequest.Builder withBody(String path, String body) {

@@ -3,6 +3,7 @@ package dev.rensa.network.fault;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.rensa.fixture.Patience;
 import dev.rensa.network.cluster.Await;
+import dev.rensa.network.cluster.LocalService;
 import dev.rensa.network.cluster.LocalWallet;
 import java.io.IOException;
 import java.net.http.HttpClient;
@@ -71,6 +72,7 @@ final class SteadyPayer implements AutoCloseable {
     private boolean isFinalAt(LocalWallet replica) throws InterruptedException {
         HttpRequest request = HttpRequest.newBuilder(replica.url().resolve(path))
                 .timeout(TIMEOUT)
+                .header("X-Rensa-Api-Key", LocalService.ADMIN_KEY)
                 .header("Content-Type", "application/json")
                 .header("Idempotency-Key", "order-" + paid())
                 .header("Prefer", "wait=2")

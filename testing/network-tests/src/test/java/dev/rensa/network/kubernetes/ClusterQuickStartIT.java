@@ -25,18 +25,18 @@ class ClusterQuickStartIT {
     @Test
     void shouldPayThroughThePrintedLinesOnNodesThatMine() throws IOException {
         try (Namespace namespace = Namespace.create()) {
-            JsonNode status = payAsPrinted(namespace, install(namespace, ""), 3);
+            JsonNode status = payAsPrinted(namespace, install(namespace, "mines=yes"), 3);
 
             assertThat(status.required("consensus").asText()).isEqualTo("work");
             assertThat(namespace.field("configmap/rensa-node", ".data")).contains("probe.hosts=" + podRange(namespace));
-            assertThat(run(namespace, "4").output()).contains("already has a network with no validators");
+            assertThat(run(namespace, "quorum=4").output()).contains("already has a network with no validators");
         }
     }
 
     @Test
     void shouldPayThroughThePrintedLinesOnValidatorsAndKeepThemInASecondRun() throws IOException {
         try (Namespace namespace = Namespace.create()) {
-            install(namespace, "4");
+            install(namespace, "");
             List<String> pods = namespace.ofPods(Installation.PODS, ".metadata.uid");
 
             JsonNode status = payAsPrinted(namespace, install(namespace, ""), 4);
@@ -72,8 +72,8 @@ class ClusterQuickStartIT {
         return answers.getFirst();
     }
 
-    private String install(Namespace namespace, String validators) throws IOException {
-        RensaScript.Outcome outcome = run(namespace, validators);
+    private String install(Namespace namespace, String choice) throws IOException {
+        RensaScript.Outcome outcome = run(namespace, choice);
         assertThat(outcome.exitCode())
                 .as(() -> outcome.output() + namespace.describe())
                 .isZero();
@@ -93,9 +93,9 @@ class ClusterQuickStartIT {
                 .replaceFirst("[0-9]+$", "0/24");
     }
 
-    private RensaScript.Outcome run(Namespace namespace, String validators) throws IOException {
+    private RensaScript.Outcome run(Namespace namespace, String choice) throws IOException {
         return ScriptParts.run(home, "console jdk images image-cache local-images local-release", """
-            RENSA_TAG=%s namespace=%s quorum=%s form=--no-aot base='' deletion=''
+            RENSA_TAG=%s namespace=%s quorum='' mines='' %s form=--no-aot base='' deletion=''
             program=test helm=helm kubectl=kubectl helm_options=() context=$(kubectl config current-context)
             local_images_build() { :; }
             build_if_needed() { :; }
@@ -104,6 +104,6 @@ class ClusterQuickStartIT {
             local_release_prepare %s
             local_release_install
             """.formatted(
-                        Namespace.TAG, namespace.name(), validators, podRange(namespace)));
+                        Namespace.TAG, namespace.name(), choice, podRange(namespace)));
     }
 }

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("long")
 class LaptopsGuideIT {
 
-    private static final String FIRST_START = "up --listen 192.0.2.10";
+    private static final String MINING = " --mine";
 
     @TempDir
     Path work;
@@ -42,8 +42,7 @@ class LaptopsGuideIT {
     @Test
     void shouldFollowValidatorsAndComeBackAtAnotherAddress() throws IOException {
         try (Office office = new Office(work, "A", "B", "C")) {
-            Guide guide =
-                    new Guide(Guide.page("start/laptops.md").replace(FIRST_START, FIRST_START + " --quorum 4"), office);
+            Guide guide = new Guide(Guide.page("start/laptops.md").replace(MINING, ""), office);
             String addressOfC = joinAndPay(guide, office);
 
             office.computer("C").sleep();

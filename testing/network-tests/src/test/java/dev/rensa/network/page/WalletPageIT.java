@@ -10,6 +10,7 @@ import dev.rensa.client.request.NewWallet;
 import dev.rensa.fixture.InstalledChromium;
 import dev.rensa.network.cluster.Await;
 import dev.rensa.network.cluster.LocalNetwork;
+import dev.rensa.network.cluster.LocalService;
 import dev.rensa.network.cluster.LocalWallet;
 import dev.rensa.network.cluster.NodeProbe;
 import dev.rensa.network.cluster.TestGenesis;
@@ -50,6 +51,7 @@ class WalletPageIT {
             RensaWallet guest = wallet.client().wallets().create(NewWallet.labelled("Guest"));
             try (InstalledBrowser browser = new InstalledBrowser(wallet.url())) {
                 Page page = browser.page();
+                page.addInitScript("sessionStorage.setItem('rensa.api-key', '" + LocalService.ADMIN_KEY + "')");
                 String address = makeWallet(page);
                 earn(page, network.nodes().getFirst().client(), address);
                 pay(page, guest, network.nodes().getLast().client());

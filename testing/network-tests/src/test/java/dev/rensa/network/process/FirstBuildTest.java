@@ -152,7 +152,13 @@ class FirstBuildTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"--quorum 4 --no-lab, true", "--genesis=own.json, true", "--join TEXT, true", "--nodes 2, false"})
+    @CsvSource({
+        "--quorum 4 --no-lab, true",
+        "--genesis=own.json, true",
+        "--join TEXT, true",
+        "--mine, true",
+        "--nodes 2, false"
+    })
     void shouldNoteTheChosenNetworkBeforeTheFirstBuild(String options, boolean isNoted) throws IOException {
         var outcome = run("""
                 cli_has_unknown_option() { false; }
@@ -160,6 +166,16 @@ class FirstBuildTest {
                 cli_build_network up\s""" + options, "");
 
         assertThat(outcome.output().equals(options)).as(outcome.output()).isEqualTo(isNoted);
+    }
+
+    @Test
+    void shouldNoteTheChosenNetworkBeforeTheDownloadOfAJdk() throws IOException {
+        var outcome = run("""
+                jdk_find() { false; }
+                jdk_use() { cat "$home/network/unfinished-start" && exit; }
+                cli_run up up --mine""", "");
+
+        assertThat(outcome.output()).isEqualTo("--mine");
     }
 
     /** An older Java must get as far as the rule that names JDK 25. */
@@ -201,6 +217,7 @@ class FirstBuildTest {
                 Files.createDirectory(checkout.resolve("cli")).resolve("src"),
                 Path.of(System.getProperty("rensa.root"), "cli/src"));
         return run("""
+                jdk_find() { :; }
                 jdk_use() { :; }
                 cli_is_usable() { [ -e "$root/calls" ]; }
                 cli_run up up\s""" + options, """

@@ -15,10 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/**
- * The flags, files, exit statuses and lines of the launcher that scripts rely on. Release 0.4 passes this test too:
- * name its built checkout with {@code -Dlauncher.root}.
- */
+/** The flags, files, exit statuses and lines of the launcher that scripts rely on. */
 class LauncherContractIT {
 
     @TempDir
@@ -32,7 +29,7 @@ class LauncherContractIT {
     @BeforeEach
     void withADataFolderOfItsOwn() throws IOException {
         home = home.toRealPath();
-        rensa = RensaScript.at(Path.of(System.getProperty("launcher.root", System.getProperty("rensa.root")), "rensa"))
+        rensa = RensaScript.at(Path.of(System.getProperty("rensa.root"), "rensa"))
                 .with("JAVA_HOME", System.getProperty("java.home"))
                 .with("RENSA_HOME", home);
     }
@@ -44,25 +41,25 @@ class LauncherContractIT {
         genesis --help                         | 0 | --validators
         down                                   | 0 | Nothing is running.
         --yes down --yes                       | 0 | Nothing is running.
-        verify . --colour                      | 1 | rensa verify
-        fly                                    | 1 | There is no command 'fly'
-        up --no-build --nodes=10               | 1 | --nodes takes 1 to 9, not 10
-        up --no-build --nodes three            | 1 | 'three'
-        up --no-build --wallet-port 8082       | 1 | Port 8082 would be used twice, the second time by wallet
-        up --no-build --colour blue            | 1 | no option '--colour'
-        up --no-build --rules 2                | 1 | --rules needs --quorum
+        verify . --colour                      | 2 | rensa verify
+        fly                                    | 2 | There is no command 'fly'
+        up --no-build --nodes=10               | 2 | --nodes takes 1 to 9, not 10
+        up --no-build --nodes three            | 2 | 'three'
+        up --no-build --wallet-port 8082       | 2 | Port 8082 would be used twice, the second time by wallet
+        up --no-build --colour blue            | 2 | no option '--colour'
+        up --no-build --mine --rules 2         | 2 | --rules is for new validators
         demo                                   | 1 | No network is running
         status                                 | 1 | No network was started yet
         logs                                   | 1 | There are no logs yet
         kill wallet                            | 1 | wallet is not running
-        kill                                   | 1 | is missing. There are: node-1 node-2 node-3 wallet explorer
-        start node-7                           | 1 | There is no process 'node-7'
-        down node-1                            | 1 | 'node-1'
+        kill                                   | 2 | is missing. There are: node-1 node-2 node-3 wallet explorer
+        start node-7                           | 2 | There is no process 'node-7'
+        down node-1                            | 2 | 'node-1'
         reset                                  | 1 | Nothing was deleted
-        node                                   | 1 | verify
-        node export node-1                     | 1 | FILE
-        node verify wallet                     | 1 | wallet is not a node
-        backup                                 | 1 | FOLDER
+        node                                   | 2 | verify
+        node export node-1                     | 2 | FILE
+        node verify wallet                     | 2 | wallet is not a node
+        backup                                 | 2 | FOLDER
         restore nowhere                        | 1 | holds no quorum network
         verify nowhere                         | 1 | nowhere
         genesis --colour blue                  | 2 | --name

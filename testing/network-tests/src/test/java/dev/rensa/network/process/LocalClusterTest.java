@@ -174,7 +174,7 @@ class LocalClusterTest {
 
     @Test
     void shouldCreateValidatorsOnceAndLeaveTheirKeysOnlyInTheCluster() throws IOException {
-        succeed("kind_up --quorum 4");
+        succeed("kind_up");
         assertThat(read("calls")).contains("genesis 4").containsOnlyOnce("build ");
         assertThat(home.resolve("kind/new-network")).doesNotExist();
 
@@ -185,16 +185,27 @@ class LocalClusterTest {
     }
 
     @ParameterizedTest
+    @ValueSource(strings = {"kind_up --mine", "volumes=data minikube_up"})
+    void shouldMineOnRequestAndKeepANetworkThatMines(String command) throws IOException {
+        succeed(command);
+
+        assertThat(read("calls")).doesNotContain("genesis");
+        assertThat(read("helm-arguments")).doesNotContain("network.yaml");
+    }
+
+    @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             RENSA_CONTAINERS=false kind_up           | Images need docker or podman
             memory=2000 minikube_up                  | docker has 2000 MiB of memory
             memory=4000 kind_up --quorum 9           | needs 5350 MiB
             memory=6000 kind_up --native             | the build of native images needs
-            rendered="  replicas: 30" kind_up        | a cluster with 30 pods needs
+            rendered="  replicas: 30" kind_up --mine | a cluster with 30 pods needs
             attempt=secret kind_up                   | Another installation runs, or was killed
             kind_up --quorum                         | from 1 to 9, and got nothing
             kind_up --quorum=0                       | from 1 to 9, and got 0
             kind_up --native --no-aot                | exclude each other
+            kind_up --mine --quorum 4                | exclude each other
+            volumes=data stored=4 kind_up --mine     | Leave --mine out
             kind_up --unknown                        | Helm refuses an option
             kind_up --kube-context=production        | --kube-context is not possible
             minikube_up -n other                     | -n is not possible
@@ -203,7 +214,7 @@ class LocalClusterTest {
             silent_api=1000; minikube_up             | never worked, delete it: minikube delete
             silent_api=1000; kind_up                 | repeat the command; the ledger stays
             volumes=data stored=1 kind_up --quorum 4 | already has a network with 1 validators
-            rendered="  image: other/node:1" kind_up | other/node:1, which this command does not build
+            rendered="  image: other/node:1" kind_up --mine | other/node:1, which this command does not build
             """)
     void shouldRefuseBeforeTheBuild(String command, String reason) throws IOException {
         RensaScript.Outcome outcome = run(command);

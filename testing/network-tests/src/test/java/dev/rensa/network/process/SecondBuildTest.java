@@ -65,6 +65,7 @@ class SecondBuildTest {
                 root=$home
                 cd "$root"
                 archive_check() { :; }
+                jdk_find() { :; }
                 jdk_use() { :; }
                 build_sources() { :; }
                 build_maven() {

@@ -69,7 +69,7 @@ class TwoNetworksIT {
     }
 
     private void up(String home, int nodes, int offset) {
-        var up = network(home).run("up", "--no-build", "--nodes", "" + nodes, "--port-offset", "" + offset);
+        var up = network(home).run("up", "--mine", "--no-build", "--nodes", "" + nodes, "--port-offset", "" + offset);
         assertThat(up.exitCode()).as(up.output()).isZero();
     }
 

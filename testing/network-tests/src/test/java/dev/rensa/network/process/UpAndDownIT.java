@@ -25,7 +25,8 @@ import org.junit.jupiter.api.io.TempDir;
 class UpAndDownIT {
     private static final int PORT_OFFSET = LocalPorts.freeOffset();
     private static final int WALLET_PORT = 8090 + PORT_OFFSET;
-    private static final String[] UP = {"up", "--no-build", "--nodes", "1", "--port-offset", "" + PORT_OFFSET};
+    private static final String[] UP = {"up", "--mine", "--no-build", "--nodes", "1", "--port-offset", "" + PORT_OFFSET
+    };
 
     @TempDir
     Path home;

@@ -81,6 +81,9 @@ class ReleasedMembersIT {
         Path key = Files.writeString(
                 home.resolve(founder + ".key"), ValidatorSecrets.beside(own).getFirst());
 
+        // Its founders would not begin so old a genesis by themselves.
+        Files.createFile(Files.createDirectories(home.resolve("nodes").resolve(node.name()))
+                .resolve("first-start"));
         node.set("rensa.key-file", key.toString());
         node.set("rensa.members-file", list.toString());
         node.set("rensa.discovery.static", "");

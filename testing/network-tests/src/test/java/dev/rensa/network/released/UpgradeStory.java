@@ -15,6 +15,7 @@ import dev.rensa.client.view.Payment;
 import dev.rensa.network.cluster.Await;
 import dev.rensa.network.cluster.LocalNetwork;
 import dev.rensa.network.cluster.LocalNode;
+import dev.rensa.network.cluster.LocalService;
 import dev.rensa.network.cluster.LocalWallet;
 import dev.rensa.protocol.api.ValidatorsView;
 import java.io.IOException;
@@ -44,7 +45,10 @@ final class UpgradeStory implements AutoCloseable {
     UpgradeStory(ReleasedData released, LocalNetwork network, LocalWallet wallet) throws IOException {
         this.released = released;
         this.network = network;
-        this.rensa = Rensa.builder(wallet.url().toString()).retryTime(BOUND).build();
+        this.rensa = Rensa.builder(wallet.url().toString())
+                .apiKey(LocalService.ADMIN_KEY)
+                .retryTime(BOUND)
+                .build();
         this.treasury =
                 rensa.wallets().get(released.expected().at("/wallets/0/id").asText());
         this.issuer =

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.rensa.cli.rest.JsonClient;
+import dev.rensa.network.cluster.LocalService;
 import java.io.ByteArrayOutputStream;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -20,7 +21,7 @@ public final class WalletContent {
     private final JsonClient wallet;
 
     public WalletContent(URI wallet) {
-        this.wallet = new JsonClient(wallet);
+        this.wallet = LocalService.withAdminKey(wallet);
     }
 
     /** Each wallet with its balance and how many payments it made and received. */

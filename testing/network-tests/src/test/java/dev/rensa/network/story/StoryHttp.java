@@ -7,6 +7,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.rensa.fixture.Patience;
 import dev.rensa.network.cluster.Await;
+import dev.rensa.network.cluster.LocalService;
+import dev.rensa.protocol.api.route.NodeApi;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -27,7 +29,7 @@ record StoryHttp(URI url, Map<String, String> headers) {
     private static final ObjectMapper JSON = new ObjectMapper();
 
     StoryHttp(URI url) {
-        this(url, Map.of("Content-Type", "application/json"));
+        this(url, Map.of("Content-Type", "application/json", NodeApi.ADMIN_KEY_HEADER, LocalService.ADMIN_KEY));
     }
 
     StoryHttp with(String header, String value) {

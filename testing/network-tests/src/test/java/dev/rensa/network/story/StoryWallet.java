@@ -3,6 +3,7 @@ package dev.rensa.network.story;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.rensa.fixture.TestPostgres;
 import dev.rensa.network.cluster.LocalNetwork;
+import dev.rensa.network.cluster.LocalService;
 import dev.rensa.network.cluster.LocalWallet;
 import dev.rensa.network.cluster.NodeProbe;
 import dev.rensa.network.released.WalletContent;
@@ -12,6 +13,7 @@ import java.nio.file.Path;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** The wallet service of one run as its operator sees it, through restarts and restores. */
 final class StoryWallet implements AutoCloseable {
@@ -22,6 +24,7 @@ final class StoryWallet implements AutoCloseable {
     private final LocalNetwork network;
     private final Map<String, String> settings = new HashMap<>();
     private final Map<Party, JsonNode> wallets = new EnumMap<>(Party.class);
+    private final @Nullable TestPostgres postgres;
     private LocalWallet service;
     private String adminKey;
     private int databases;
@@ -29,6 +32,8 @@ final class StoryWallet implements AutoCloseable {
     StoryWallet(StoryRun run, LocalNetwork network) throws IOException {
         this.run = run;
         this.network = network;
+        // The wallet refuses the shared server, which does not wait for its disk.
+        this.postgres = run.database() == StoryRun.Database.POSTGRES ? TestPostgres.own() : null;
         Path secret =
                 Files.writeString(run.home().resolve("master.secret"), "the master secret of the wallet in the story");
         set("master-secret-file", secret.toString());
@@ -46,9 +51,9 @@ final class StoryWallet implements AutoCloseable {
 
     private void useEmptyDatabase() {
         databases++;
-        if (run.database() == StoryRun.Database.POSTGRES) {
+        if (postgres != null) {
             set("postgresql.enabled", "true");
-            set("postgresql.url", TestPostgres.shared().freshUrl());
+            set("postgresql.url", postgres.freshUrl());
             set("postgresql.username", "postgres");
         }
     }
@@ -56,7 +61,7 @@ final class StoryWallet implements AutoCloseable {
     /** Starts the service for the first time, and imports the wallets of all parties. */
     void open() {
         start();
-        adminKey = new StoryHttp(service.url())
+        adminKey = http(LocalService.ADMIN_KEY)
                 .succeed("POST", "/keys", "{'name':'office','role':'admin'}")
                 .path("secret")
                 .asText();
@@ -150,5 +155,8 @@ final class StoryWallet implements AutoCloseable {
     @Override
     public void close() {
         stop();
+        if (postgres != null) {
+            postgres.close();
+        }
     }
 }

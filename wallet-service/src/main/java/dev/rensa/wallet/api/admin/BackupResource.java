@@ -111,10 +111,11 @@ public class BackupResource {
     @APIResponse(responseCode = "503", description = "busy: another backup is being made or restored")
     @RecoveryNeeds({})
     public Response createBackup(@NotNull @Valid AdminBodies.NewBackup body) throws IOException {
-        if (!export.isAllowed()) {
+        if (!export.allowsBackups()) {
             throw new ProblemException(
                     WalletProblem.KEY_EXPORT_OFF,
-                    "rensa.wallet.access.key-export is false: make backups with the wallet's program");
+                    "this wallet gives out no backup: make it with the wallet's program, or set"
+                            + " rensa.wallet.access.key-export=true");
         }
 
         wallets.requireUnlocked();

@@ -77,10 +77,11 @@ class AccessGuard {
 
     private Optional<ProblemException> refusal(RequestOrigin origin, HttpServerRequest request) {
         if (ring.isOpen() && !origin.isOfThisMachine()) {
-            return Optional.of(new ProblemException(
-                    WalletProblem.LOOPBACK_ONLY,
-                    "this wallet has no API key yet and accepts only direct requests from its own machine: "
-                            + "create a key there with POST /keys, or set rensa.wallet.access.admin-key"));
+            return Optional.of(
+                    new ProblemException(
+                            WalletProblem.LOOPBACK_ONLY,
+                            "this wallet has no API key yet and accepts only direct requests from its own machine: "
+                                    + "set rensa.wallet.access.admin-key, or on a test network create a key there with POST /keys"));
         }
         if (ring.isOpen() && pages.isByWildcard(origin)) {
             return Optional.of(new ProblemException(

@@ -2,6 +2,8 @@ package dev.rensa.wallet.api.caller;
 
 import dev.rensa.service.http.ProblemException;
 import dev.rensa.service.http.ProblemResponses;
+import dev.rensa.wallet.access.KeyRing;
+import dev.rensa.wallet.node.Nodes;
 import dev.rensa.wallet.problem.WalletProblem;
 import io.quarkus.security.AuthenticationFailedException;
 import io.quarkus.security.ForbiddenException;
@@ -15,8 +17,19 @@ class AccessProblems {
 
     private static final String CHALLENGE = "ApiKey realm=\"rensa-wallet\"";
 
+    private final KeyRing ring;
+    private final KeylessAccess keyless;
+
+    AccessProblems(KeyRing ring, Nodes nodes) {
+        this.ring = ring;
+        this.keyless = new KeylessAccess(nodes::network);
+    }
+
     @ServerExceptionMapper
     Response unknown(UnauthorizedException e) {
+        if (ring.isOpen()) {
+            return ProblemResponses.of(keyless.refusal());
+        }
         return challenge(
                 WalletProblem.CREDENTIALS_REQUIRED,
                 "this call needs an API key in the header " + AccessSettings.KEY_HEADER

@@ -4,6 +4,7 @@ import dev.rensa.service.origin.RequestOrigin;
 import dev.rensa.wallet.access.ApiKey;
 import dev.rensa.wallet.access.KeyRing;
 import dev.rensa.wallet.access.Role;
+import dev.rensa.wallet.node.Nodes;
 import io.quarkus.security.AuthenticationFailedException;
 import io.quarkus.security.identity.IdentityProviderManager;
 import io.quarkus.security.identity.SecurityIdentity;
@@ -21,7 +22,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 
-/** Authenticates requests by API key. Local requests have full access until the first key exists. */
+/** Authenticates requests by API key. On a test network, local requests have full access until the first key exists. */
 @Singleton
 class KeyMechanism implements HttpAuthenticationMechanism {
 
@@ -29,9 +30,11 @@ class KeyMechanism implements HttpAuthenticationMechanism {
     private static final String SCHEMES = SCHEME + ", Bearer realm=\"rensa-wallet\"";
 
     private final KeyRing ring;
+    private final KeylessAccess keyless;
     private final AccessSettings settings;
 
-    KeyMechanism(KeyRing ring, AccessSettings settings) {
+    KeyMechanism(KeyRing ring, AccessSettings settings, Nodes nodes) {
+        this.keyless = new KeylessAccess(nodes::network);
         this.ring = ring;
         this.settings = settings;
     }
@@ -46,9 +49,30 @@ class KeyMechanism implements HttpAuthenticationMechanism {
                     : admit(request, key);
         }
         if (ring.isOpen() && isOfThisMachine(request)) {
-            return Uni.createFrom().item(identity(Caller.LOCAL, Role.ADMIN, ring::isOpen));
+            return admitWithoutKey(request);
         }
         return Uni.createFrom().nullItem();
+    }
+
+    /** The status says why a wallet reaches no node, so it can be read before the network is known. */
+    private Uni<SecurityIdentity> admitWithoutKey(RoutingContext request) {
+        if (!keyless.isUndecided()) {
+            return localIf(keyless.isPermitted());
+        }
+        if (request.normalizedPath().equals("/status")) {
+            return localIf(true);
+        }
+        Future<Void> waited = Future.fromCompletionStage(
+                CompletableFuture.runAsync(keyless::awaitDecision, Thread::startVirtualThread),
+                request.vertx().getOrCreateContext());
+        return Uni.createFrom().completionStage(waited.toCompletionStage()).chain(() -> localIf(keyless.isPermitted()));
+    }
+
+    private Uni<SecurityIdentity> localIf(boolean isAdmitted) {
+        return isAdmitted
+                ? Uni.createFrom()
+                        .item(identity(Caller.LOCAL, Role.ADMIN, () -> ring.isOpen() && keyless.isPermitted()))
+                : Uni.createFrom().nullItem();
     }
 
     /** Asks the database on a virtual thread. If it fails, the key is unknown, and the next refresh logs the cause. */
@@ -67,7 +91,7 @@ class KeyMechanism implements HttpAuthenticationMechanism {
             return Uni.createFrom().item(identity(Caller.KEY + active.name(), active.role(), () -> ring.holds(active)));
         }
         return ring.isOpen() && isOfThisMachine(request)
-                ? Uni.createFrom().item(identity(Caller.LOCAL, Role.ADMIN, ring::isOpen))
+                ? admitWithoutKey(request)
                 : Uni.createFrom().failure(new AuthenticationFailedException("unknown API key"));
     }
 
