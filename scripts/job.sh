@@ -22,6 +22,9 @@ job_command() {
                 ;;
         esac
     fi
+    if [ "$check" = yes ] && [[ $task == restore* ]]; then
+        job_refuse_imports
+    fi
     manifest=$(job_manifest) && [ -n "$manifest" ] \
         || fail "The release has no Job $task. Check --name and --namespace, and the values in docs/operate/backup.md."
     if [ -n "$file" ]; then
@@ -31,6 +34,16 @@ job_command() {
     [ "$check" = no ] || return 0
     printf '%s\n' "$manifest" | "${kubectl[@]}" create --filename - || fail "The Job could not be created. The reason is above."
     job_finish
+}
+
+# A restore also creates the Jobs that fill the archive nodes, and Kubernetes keeps a volume until its Job is deleted.
+job_refuse_imports() {
+    local jobs job
+    jobs=$("${kubectl[@]}" get jobs --output name) || fail "The cluster's Jobs could not be read. The reason is above."
+    for job in $jobs; do
+        job=${job#*/}
+        [[ $job != "$name"-import-[0-9]* ]] || fail "The Job $job still exists. $(job_deletion)"
+    done
 }
 
 job_read_options() {

@@ -228,7 +228,7 @@ groups:
         # The other obstacles have their own alerts.
         expr: >-
           max by (namespace, rensa, pod, code)
-          (rensa_wallet_obstacle{code=~"database|vault-locked|too-many-open-transfers"}) > 0
+          (rensa_wallet_obstacle{code=~"database|vault-locked|restore-unconfirmed|too-many-open-transfers"}) > 0
         for: 2m
         labels:
           severity: critical

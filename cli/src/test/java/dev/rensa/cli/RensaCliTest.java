@@ -316,21 +316,34 @@ class RensaCliTest {
     }
 
     @Test
-    void shouldShowRecoveryStuckTransfersAndARecentRestoreWithoutFailing() {
-        String status = """
-            {'ready':true,'openTransfers':1,'nodes':[],'timeMillis':%d,
+    void shouldShowRecoveryAndStuckTransfersWithoutFailing() {
+        wallet.on("GET /status", """
+            {'ready':true,'openTransfers':1,'nodes':[],'timeMillis':1000,
              'recovery':{'waitsFor':['blocks','sales'],'detail':'it waits'},
-             'lastRestore':{'lostUntilMillis':0,'step':'Revoke cards.'},
              'reconciliation':{'stuckTransfers':['p1']}}
+            """);
+
+        Run status = run("status");
+
+        assertThat(status.status()).isZero();
+        assertThat(status.out()).contains("it waits. [blocks, sales]", "  p1");
+    }
+
+    @Test
+    void shouldShowWhatARestoreHasLostAndConfirmOnlyOnRequest() {
+        String review = """
+            {'open':%b,'lostFromMillis':1000,'lostUntilMillis':2000,'cards':7,'policies':1,'webhooks':0,
+             'erasedWallets':0,'waitingTransfers':0,'searching':false,
+             'keys':[{'id':'k1','name':'leaked','role':'spender'}]}
             """;
+        wallet.on("GET /restore/review", review.formatted(true));
+        wallet.on("POST /restore/confirm?lostUntilMillis=2000", review.formatted(false));
 
-        wallet.on("GET /status", status.formatted(1_000));
-        Run recent = run("status");
-        assertThat(recent.status()).isZero();
-        assertThat(recent.out()).contains("it waits. [blocks, sales]", "Revoke cards.", "  p1");
-
-        wallet.on("GET /status", status.formatted(86_400_000));
-        assertThat(run("status").out()).contains("it waits").doesNotContain("Revoke cards.");
+        assertThat(run("wallet review").out())
+                .contains("leaked", "valid cards", "wallet review --confirm")
+                .doesNotContain("Confirmed");
+        assertThat(run("wallet review --confirm").status()).isEqualTo(1);
+        assertThat(run("wallet review --confirm --yes").out()).contains("Confirmed");
     }
 
     @Test

@@ -57,6 +57,7 @@ class HouseRulesTest extends PackageRules {
             Map.entry("received", Set.of("key", "asset")),
             Map.entry("transfer", Set.of("problem", "asset", "key", "node", "received")),
             Map.entry("payment", Set.of("problem", "asset", "access", "key", "policy", "node", "received", "transfer")),
+            Map.entry("seed", Set.of("problem", "access", "key", "node", "received", "transfer")),
             Map.entry("listing", Set.of("asset", "key", "received", "transfer")),
             Map.entry("books", Set.of("problem", "key", "node", "transfer")),
             Map.entry("webhook", Set.of("key", "transfer")),
@@ -90,6 +91,7 @@ class HouseRulesTest extends PackageRules {
                             "webhook",
                             "backup",
                             "listing",
+                            "seed",
                             "books")),
             Map.entry(
                     "shop",
@@ -105,6 +107,7 @@ class HouseRulesTest extends PackageRules {
                             "payment",
                             "listing",
                             "books",
+                            "seed",
                             "store",
                             "api")),
             Map.entry("web", Set.of("api", "transfer")),
@@ -120,6 +123,7 @@ class HouseRulesTest extends PackageRules {
                             "backup",
                             "payment",
                             "books",
+                            "seed",
                             "store",
                             "shop",
                             "api")));

@@ -70,6 +70,9 @@ public final class WalletCommands {
         boolean exists = hasWallet(name, session);
         RensaWallet wallet = exists ? session.names().wallet(name) : make(name, label, wordsFile, session);
         terminal.say(exists ? "The wallet " + name + " exists already." : "Created the wallet " + name + ".");
+        if (wallet.json().has("returned")) {
+            terminal.note("This name was in use before a restore. Its wallet has returned with its funds.");
+        }
         terminal.say(new TextTable().row("address", wallet.address()));
         if (wordsFile != null) {
             terminal.note(
@@ -209,7 +212,7 @@ public final class WalletCommands {
             name = "erase",
             description = {
                 "Erase the label and the reference of a customer who leaves.",
-                "Balances, payments and cards stay. It asks first, unless you add --yes."
+                "It revokes its cards. Balances and payments stay. It asks first, unless you add --yes."
             },
             footer = "wallet erase customer-1234")
     static void erase(
@@ -291,5 +294,25 @@ public final class WalletCommands {
             throws IOException {
         WalletBackup.requireReadable(backup);
         new WalletBackup(passphraseFile, session).restore(backup);
+    }
+
+    @Command(
+            name = "review",
+            description = {
+                "Show what to check after a restore or a rollback, and confirm it.",
+                "Until then the wallet signs nothing, and admits only the administrator's key of its settings."
+            },
+            footer = {"wallet review", "wallet review --confirm"})
+    static void review(
+            @Option(names = "--confirm", description = "open the wallet again; it asks first, unless you add --yes")
+                    boolean confirms,
+            @Option(
+                            names = "--search",
+                            paramLabel = "DAYS",
+                            description = "search again for lost wallets of the last DAYS days that have no reference")
+                    @Nullable
+                    Integer days,
+            @Mixin WalletSession session) {
+        new WalletReview(session).run(confirms, days);
     }
 }

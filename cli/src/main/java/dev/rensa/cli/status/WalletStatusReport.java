@@ -8,15 +8,11 @@ import dev.rensa.cli.terminal.TextTable;
 import dev.rensa.client.json.JsonObject;
 import dev.rensa.client.view.ServiceStatus;
 import dev.rensa.protocol.api.standstill.StandstillView;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
 /** Prints the state of a wallet service and of its nodes. */
 public final class WalletStatusReport {
-
-    /** The wallet reports its last restore for ever, and cannot know when the operator has finished its steps. */
-    private static final Duration RECENT_RESTORE = Duration.ofDays(1);
 
     private WalletStatusReport() {}
 
@@ -60,7 +56,7 @@ public final class WalletStatusReport {
                 .with("status", status.json());
     }
 
-    /** Says which nodes fail the proof, what a recent restore has lost, and what the wallet waits for. */
+    /** Says which nodes fail the proof, and what the wallet waits for. */
     public static void printNotices(JsonObject status, Terminal terminal) {
         for (JsonObject node : status.has("nodes") ? status.list("nodes", each -> each) : List.<JsonObject>of()) {
             if (node.text("state").equals("unproven")) {
@@ -69,13 +65,6 @@ public final class WalletStatusReport {
                         + ". [unproven]");
             }
         }
-        status.findObject("lastRestore")
-                .filter(lost ->
-                        status.number("timeMillis") - lost.number("lostUntilMillis") < RECENT_RESTORE.toMillis())
-                .ifPresent(lost -> {
-                    terminal.say("");
-                    terminal.say("A backup was restored. " + lost.text("step"));
-                });
         if (status.has("stalledTasks")) {
             terminal.say("");
             for (JsonObject task : status.list("stalledTasks", each -> each)) {

@@ -104,6 +104,11 @@ public final class Rensa implements AutoCloseable {
         return new AccessKeys(calls);
     }
 
+    /** The review after a restore. */
+    public RestoreDesk restores() {
+        return new RestoreDesk(calls);
+    }
+
     /** Webhooks. */
     public WebhookEndpoints webhooks() {
         return new WebhookEndpoints(calls);

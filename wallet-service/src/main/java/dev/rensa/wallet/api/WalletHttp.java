@@ -1,5 +1,7 @@
 package dev.rensa.wallet.api;
 
+import jakarta.inject.Provider;
+import dev.rensa.wallet.backup.TemporarySpace;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.cfg.CoercionAction;
@@ -60,6 +62,13 @@ class WalletHttp implements HttpRules {
     private static final String REPEAT =
             "; whether the request was accepted is not known: repeat it with the same Idempotency-Key";
 
+    private final Provider<TemporarySpace> space;
+
+    /** The framework needs these rules before the settings are complete. */
+    WalletHttp(Provider<TemporarySpace> space) {
+        this.space = space;
+    }
+
     void serveOtherMachines(@ObservesAsync HttpServerStart first, SecondListener second) {
         second.openBeside(first.options());
     }
@@ -97,7 +106,8 @@ class WalletHttp implements HttpRules {
     @Override
     public Optional<Limit> bodyLimit(String path) {
         if (path.equals("/restore")) {
-            return Optional.of(BACKUP);
+            long room = space.get().bytes();
+            return Optional.of(room < BACKUP.bytes() ? new Limit(room, TemporarySpace.SOURCE) : BACKUP);
         }
         return Optional.of(path.endsWith("/payouts") ? PAYOUT : BODY);
     }

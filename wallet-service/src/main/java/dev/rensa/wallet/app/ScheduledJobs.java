@@ -1,5 +1,8 @@
 package dev.rensa.wallet.app;
 
+import dev.rensa.wallet.seed.LostWallets;
+import dev.rensa.wallet.transfer.recovery.RestoreReview;
+import dev.rensa.wallet.policy.PolicyStore;
 import dev.rensa.service.node.NodePool;
 import dev.rensa.service.progress.Progress;
 import dev.rensa.service.progress.Task;
@@ -33,9 +36,11 @@ class ScheduledJobs {
     private final Tracker tracker;
     private final BlockListener listener;
     private final AccountSearch accountSearch;
+    private final LostWallets lostWallets;
     private final Bookkeeper bookkeeper;
 
     private final KeyRing ring;
+    private final RestoreReview review;
     private final Vault vault;
     private final VaultOpener opener;
     private final Dispatcher dispatcher;
@@ -56,8 +61,11 @@ class ScheduledJobs {
             Tracker tracker,
             BlockListener listener,
             AccountSearch accountSearch,
+            LostWallets lostWallets,
             Bookkeeper bookkeeper,
             KeyRing ring,
+            RestoreReview review,
+            PolicyStore policies,
             Vault vault,
             VaultOpener opener,
             Dispatcher dispatcher,
@@ -73,9 +81,15 @@ class ScheduledJobs {
         this.tracker = tracker;
         this.listener = listener;
         this.accountSearch = accountSearch;
+        this.lostWallets = lostWallets;
         this.bookkeeper = bookkeeper;
 
         this.ring = ring;
+        this.review = review;
+        review.onConfirmation(() -> {
+            ring.refresh();
+            policies.forget();
+        });
         this.vault = vault;
         this.opener = opener;
         this.dispatcher = dispatcher;
@@ -143,6 +157,11 @@ class ScheduledJobs {
         accountSearch.round();
     }
 
+    @Scheduled(every = "1s", concurrentExecution = Scheduled.ConcurrentExecution.SKIP)
+    void searchWallets() {
+        lostWallets.round();
+    }
+
     /** Runs separately from tracking, which must not wait while the books read old blocks. */
     @Scheduled(every = "1s", concurrentExecution = Scheduled.ConcurrentExecution.SKIP)
     void keepBooks() {
@@ -172,10 +191,19 @@ class ScheduledJobs {
         progress.task("name-index").run(wallets::indexNames);
     }
 
-    /** Delivers events to webhooks. */
+    /** Delivers events to webhooks. After a loss of data, one of them may have been removed. */
     @Scheduled(every = "1s", concurrentExecution = Scheduled.ConcurrentExecution.SKIP)
     void deliverWebhooks() {
-        dispatcher.round();
+        if (review.isOpen()) {
+            progress.task("webhooks").succeeded();
+        } else {
+            dispatcher.round();
+        }
+    }
+
+    @Scheduled(every = "1s", concurrentExecution = Scheduled.ConcurrentExecution.SKIP)
+    void watchForLosses() {
+        progress.task("restore-review").run(review::refresh);
     }
 
     /** Loads the keys that another replica created or revoked. */

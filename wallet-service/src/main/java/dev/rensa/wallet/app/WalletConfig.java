@@ -1,5 +1,6 @@
 package dev.rensa.wallet.app;
 
+import io.quarkus.runtime.configuration.MemorySize;
 import io.smallrye.config.ConfigMapping;
 import io.smallrye.config.WithDefault;
 import java.net.URI;
@@ -62,6 +63,12 @@ public interface WalletConfig {
     /** Directory of the SQLite file and, without another secret, of the generated master secret. */
     @WithDefault("data")
     Path dataDir();
+
+    /**
+     * Largest backup that the API downloads or restores, such as {@code 200M}. Set it if the temporary directory has a limit
+     * that its free space does not show.
+     */
+    Optional<MemorySize> temporarySpace();
 
     /** File of at least 32 bytes that encrypts the vault. */
     Optional<Path> masterSecretFile();

@@ -1,5 +1,8 @@
 package dev.rensa.wallet.app;
 
+import io.quarkus.runtime.configuration.MemorySize;
+import java.nio.file.Path;
+import dev.rensa.wallet.backup.TemporarySpace;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.service.database.DataDirectory;
 import dev.rensa.service.database.PatientMigration;
@@ -151,12 +154,12 @@ class WalletWiring {
         if (migrations.applied().length == 0) {
             throw new IllegalStateException("no wallet has run on the database, so there is nothing to back up");
         }
-        if (migrations.pending().length > 0) {
+        if (EarlierDatabase.isUnconverted(schema.getConfiguration().getDataSource())) {
             String copy = config.postgresql().enabled()
                     ? "save the database with pg_dump"
                     : "copy the folder " + config.dataDir().toAbsolutePath();
             throw new IllegalStateException(
-                    EarlierDatabase.backupAdvice(schema.getConfiguration().getDataSource(), copy));
+                    EarlierDatabase.backupAdvice(copy));
         }
         return new WalletDatabase(schema.getConfiguration().getDataSource());
     }
@@ -242,6 +245,14 @@ class WalletWiring {
         HttpClient http = NodeTls.streamClient(config.connectTimeout());
         return new BlockListener(
                 nodes, tracker, url -> new NodeCalls(url, config.requestTimeout()).events(http, "block"), clock);
+    }
+
+    @Produces
+    @Singleton
+    TemporarySpace temporarySpace() {
+        return new TemporarySpace(
+                Path.of(System.getProperty("java.io.tmpdir")),
+                config.temporarySpace().map(MemorySize::asLongValue).orElse(Long.MAX_VALUE));
     }
 
     @Produces

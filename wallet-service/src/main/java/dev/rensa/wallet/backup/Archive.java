@@ -31,6 +31,9 @@ public interface Archive {
     /** Empty if no backup was restored into this database. */
     Optional<LostPeriod> lastRestore();
 
+    /** Whether the database went back, and no administrator has confirmed that yet. */
+    boolean awaitsReview();
+
     /** A callback that receives each table, followed by the table's rows. */
     interface Reader {
         void table(String name, List<String> columns) throws IOException;

@@ -91,7 +91,7 @@ public final class BackupSeries {
             GitIgnore.addInRepository(folder, "*.backup");
             GitIgnore.addInRepository(folder, UNFINISHED);
             String name = NAME.format(now);
-            requireSuccessor(name, register);
+            requireSuccessor(name, register, backups, passphrase);
             Path file = folder.resolve(register.add(name) ? name : name.replace(".backup", UNLISTED));
             // A lower number must also help when the disk is too full for the new file.
             trim(keep);
@@ -119,20 +119,28 @@ public final class BackupSeries {
     }
 
     /** After a disaster, the schedule would otherwise replace the good backups with those of a new, empty wallet. */
-    private void requireSuccessor(String name, Register register) throws IOException {
+    private void requireSuccessor(String name, Register register, Backups backups, String passphrase) throws IOException {
         String newest = newest().map(file -> file.getFileName().toString()).orElse(null);
         if (newest == null) {
             return;
         }
         String listed =
                 newestListed().map(file -> file.getFileName().toString()).orElse(newest);
-        if (!register.has(listed)) {
+        if (!register.has(listed) && !continues(listed, backups, passphrase)) {
             throw new IOException("this wallet's database has no record of " + folder.resolve(listed)
-                    + ", which may be of another wallet, or newer than the database. If the wallet has its data, move"
-                    + " such backups out of the folder. Restore one only if the wallet has lost its data");
+                    + ", which is of another wallet, has another passphrase, or is newer than an unconfirmed restore."
+                    + " If the wallet has its data, confirm that restore, or move such backups out of the folder."
+                    + " Restore one only if the wallet has lost its data");
         }
         if (newest.compareTo(name) >= 0) {
             throw new IOException(folder.resolve(newest) + " is dated in the future. Check this machine's clock");
+        }
+    }
+
+    /** A failover can lose the record of a backup, because that commit waits for no standby. */
+    private boolean continues(String name, Backups backups, String passphrase) throws IOException {
+        try (InputStream content = Files.newInputStream(folder.resolve(name))) {
+            return backups.continues(content, passphrase);
         }
     }
 

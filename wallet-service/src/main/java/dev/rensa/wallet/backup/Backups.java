@@ -42,8 +42,7 @@ public final class Backups {
                     + "nonces. Transfers accepted after the backup are unknown here. Transfers that were "
                     + "unsigned in the backup are held until they are found on the chain, expire, are "
                     + "cancelled, or are released with POST /restore/release. Approvals in the backup may "
-                    + "have been decided and paid since. API keys in the backup are valid again, even if they"
-                    + " were revoked after the backup: revoke them here";
+                    + "have been decided and paid since";
 
     private static final String BYTES = "bytes";
     private static final String TABLE = "table";
@@ -121,6 +120,15 @@ public final class Backups {
         } catch (IOException | RuntimeException e) {
             lines.close();
             throw e;
+        }
+    }
+
+    /** Whether a backup is of this wallet service, and no loss of data waits for its review. False if it does not open. */
+    boolean continues(InputStream file, String passphrase) throws IOException {
+        try (Opened backup = open(file, passphrase)) {
+            return backup.former.sharesSeed(backup.sealedSeed, vault) && !archive.awaitsReview();
+        } catch (BackupException e) {
+            return false;
         }
     }
 

@@ -10,12 +10,15 @@ import java.time.temporal.ChronoUnit;
  */
 public record LostPeriod(long fromMillis, long untilMillis) {
 
+    public String describe() {
+        return "The wallet has lost its changes from " + time(fromMillis) + " to " + time(untilMillis);
+    }
+
     /** What the operator must do, because the ledger does not show it. */
     public String advice() {
-        return "The wallet has lost its changes from " + time(fromMillis) + " to " + time(untilMillis)
-                + ". Repeat these steps of that time: revoke API keys and cards, change policies, recover accounts,"
-                + " import wallets, and create cards."
-                + " Let clients repeat their requests with the same idempotency keys";
+        return describe()
+                + ". It admits only an administrator of its settings and signs nothing, until that person has repeated"
+                + " these changes and confirmed them. `rensa wallet review` shows what to check while the wallet runs";
     }
 
     private static Instant time(long millis) {

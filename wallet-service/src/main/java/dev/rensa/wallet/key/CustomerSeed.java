@@ -1,5 +1,7 @@
 package dev.rensa.wallet.key;
 
+import java.security.MessageDigest;
+import dev.rensa.protocol.mnemonic.InvalidMnemonicException;
 import dev.rensa.protocol.mnemonic.Mnemonic;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
@@ -10,7 +12,7 @@ import javax.crypto.spec.HKDFParameterSpec;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The secret from which the wallets of customers follow. It derives from the data key of the first vault, which never
+ * The secret from which every new wallet follows. It derives from the data key of the first vault, which never
  * changes. So every snapshot and backup has it, also one of an earlier release. The derivations must never change.
  */
 final class CustomerSeed implements AutoCloseable {
@@ -37,6 +39,10 @@ final class CustomerSeed implements AutoCloseable {
                 sealed == null ? expand(dataKey, "rensa/customer-seed", LENGTH) : box.open(sealed, PLACE));
     }
 
+    boolean isSameAs(CustomerSeed other) {
+        return MessageDigest.isEqual(seed, other.seed);
+    }
+
     String sealWith(SecretBox box) {
         return box.seal(seed, PLACE);
     }
@@ -51,6 +57,25 @@ final class CustomerSeed implements AutoCloseable {
         byte[] entropy = expand(seed, "rensa/customer-words\n" + name, DERIVED_LENGTH);
         try {
             return new WalletSecret(Mnemonic.ofEntropy(entropy), new char[0]);
+        } finally {
+            Arrays.fill(entropy, (byte) 0);
+        }
+    }
+
+    /**
+     * The recovery words of a wallet that is no customer's. They depend on the passphrase, so that two wallets never share
+     * words.
+     *
+     * @param count 12 or 24
+     */
+    Mnemonic words(String name, int count, char[] passphrase) {
+        if (count != 12 && count != 24) {
+            throw new InvalidMnemonicException("a new mnemonic has 12 or 24 words");
+        }
+        String purpose = "rensa/wallet-words\n" + count + "\n" + name + "\n" + new String(passphrase);
+        byte[] entropy = expand(seed, purpose, count / 12 * DERIVED_LENGTH);
+        try {
+            return Mnemonic.ofEntropy(entropy);
         } finally {
             Arrays.fill(entropy, (byte) 0);
         }

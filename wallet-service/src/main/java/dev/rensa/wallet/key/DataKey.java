@@ -72,6 +72,14 @@ public final class DataKey implements AutoCloseable {
         }
     }
 
+    /** Whether a vault has the seed that belongs to this key, and therefore continues the same wallets. */
+    public boolean sharesSeed(@Nullable String sealed, Vault vault) {
+        try (CustomerSeed own = seed(sealed);
+                CustomerSeed other = vault.seed()) {
+            return own.isSameAs(other);
+        }
+    }
+
     CustomerSeed seed(@Nullable String sealed) {
         return CustomerSeed.of(key, box, sealed);
     }

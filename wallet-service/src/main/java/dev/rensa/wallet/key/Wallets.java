@@ -6,7 +6,6 @@ import dev.rensa.protocol.crypto.Sha256;
 import dev.rensa.protocol.mnemonic.Mnemonic;
 import dev.rensa.service.limit.BoundedMap;
 import jakarta.inject.Singleton;
-import java.security.SecureRandom;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -25,7 +24,6 @@ public final class Wallets {
 
     private final WalletStore store;
     private final Vault vault;
-    private final SecureRandom random;
     private final Clock clock;
 
     private final SigningKeys keys;
@@ -33,34 +31,11 @@ public final class Wallets {
     /** Wallets that pay, least recently used first. Guarded by itself. */
     private final Map<WalletId, Wallet> payers = BoundedMap.lru(MAX_PAYERS);
 
-    public Wallets(WalletStore store, Vault vault, SecureRandom random, Clock clock) {
+    public Wallets(WalletStore store, Vault vault, Clock clock) {
         this.store = store;
         this.vault = vault;
-        this.random = random;
         this.clock = clock;
         this.keys = new SigningKeys(store, vault, this::secret);
-    }
-
-    /**
-     * A wallet with a fresh mnemonic, which the caller shows once and closes.
-     *
-     * @param words 12 or 24
-     * @param passphrase BIP-39 passphrase, or empty; it is needed to restore the wallet
-     */
-    public Created create(WalletName name, int words, char[] passphrase, WriteScope scope) {
-        Mnemonic mnemonic = Mnemonic.generate(random, words);
-        try (WalletSecret secret = new WalletSecret(copy(mnemonic), passphrase);
-                PrivateKey key = AccountKeys.derive(secret, 0)) {
-            // Fresh keys belong to no other wallet, so many wallets can be created at once.
-            Wallet wallet = withFirstAccount(idOf(key), name, key.publicKey());
-            String sealed = seal(wallet.id(), secret);
-            String sealedKey = keys.seal(wallet.accounts().getFirst(), key);
-            scope.write(wallet, () -> store.addGenerated(wallet, sealed, sealedKey));
-            return new Created(wallet, mnemonic);
-        } catch (RuntimeException e) {
-            mnemonic.close();
-            throw e;
-        }
     }
 
     /**
@@ -76,15 +51,23 @@ public final class Wallets {
         }
     }
 
-    /** A wallet that follows from the customers' seed. It is not stored yet. */
+    /** A wallet that follows from the seed. It is not stored yet. */
     public record Derived(Wallet wallet, String sealedSecret, String sealedKey) {
 
         public PublicKey key() {
             return wallet.accounts().getFirst().key();
         }
+
+        /** The same with a label, and without a reference. */
+        public Derived labelled(String label) {
+            return new Derived(
+                    new Wallet(wallet.id(), label, null, wallet.createdAtMillis(), false, wallet.accounts()),
+                    sealedSecret,
+                    sealedKey);
+        }
     }
 
-    /** The same path always gives the same id and keys. */
+    /** A customer's wallet. The same path always gives the same id and keys. */
     public Derived derive(WalletName name, String path) {
         try (CustomerSeed seed = vault.seed();
                 WalletSecret secret = seed.secret(path);
@@ -98,10 +81,53 @@ public final class Wallets {
     }
 
     /**
+     * The recovery words of any other wallet, which the caller closes. The same arguments always give the same words.
+     *
+     * @param count 12 or 24
+     * @param passphrase BIP-39's, empty for none
+     */
+    public Mnemonic wordsOf(String path, int count, char[] passphrase) {
+        try (CustomerSeed seed = vault.seed()) {
+            return seed.words(path, count, passphrase);
+        }
+    }
+
+    /** The wallet of some words, with the id that their import would get. The words stay the caller's. */
+    public Derived derive(WalletName name, Mnemonic words, char[] passphrase) {
+        try (WalletSecret secret = new WalletSecret(copy(words), passphrase);
+                PrivateKey key = AccountKeys.derive(secret, 0)) {
+            Wallet wallet = withFirstAccount(idOf(key), name, key.publicKey());
+            return new Derived(
+                    wallet,
+                    seal(wallet.id(), secret),
+                    keys.seal(wallet.accounts().getFirst(), key));
+        }
+    }
+
+    /** The first accounts of some words, which stay the caller's. */
+    public static List<PublicKey> accountsOf(Mnemonic words, char[] passphrase, int count) {
+        try (WalletSecret secret = new WalletSecret(copy(words), passphrase)) {
+            return AccountKeys.publicKeys(secret, count);
+        }
+    }
+
+    /** The first accounts of a wallet that is not stored yet. */
+    public List<PublicKey> accountsOf(Derived derived, int count) {
+        try (WalletSecret secret = open(derived.wallet().id(), derived.sealedSecret())) {
+            return AccountKeys.publicKeys(secret, count);
+        }
+    }
+
+    /** Whether a wallet can pay from an account. */
+    public boolean canPayFrom(PublicKey account) {
+        return store.payerOf(account).isPresent();
+    }
+
+    /**
      * Stores a derived wallet.
      *
      * @param hasPast whether blocks name its account
-     * @throws WalletExistsException if another wallet has its reference
+     * @throws WalletExistsException if it is stored already, or another wallet has its reference
      */
     public void addDerived(Derived derived, boolean hasPast) {
         if (hasPast || store.holderOf(derived.key()).isPresent()) {
@@ -152,7 +178,7 @@ public final class Wallets {
         store.rename(id, label);
     }
 
-    /** Erases the names of a wallet. Its id, its keys and its payments stay, so the books still add up. */
+    /** Erases the names of a wallet, and revokes its cards. Its id, its keys and its payments stay, so the books still add up. */
     public void eraseName(WalletId id) {
         store.eraseName(id, "erased-" + id.value());
         synchronized (payers) {
@@ -233,11 +259,11 @@ public final class Wallets {
         }
     }
 
-    /** All accounts that a wallet with a secret can have, in the order of their indexes. */
-    public List<Account> possibleAccounts(WalletId id) {
+    /** The first accounts that a wallet with a secret can have, in the order of their indexes. */
+    public List<Account> possibleAccounts(WalletId id, int count) {
         try (WalletSecret secret = secret(id)) {
             List<Account> accounts = new ArrayList<>();
-            for (PublicKey key : AccountKeys.publicKeys(secret, Wallet.MAX_ACCOUNTS)) {
+            for (PublicKey key : AccountKeys.publicKeys(secret, count)) {
                 accounts.add(new Account(id, accounts.size(), key, clock.millis(), null));
             }
             return accounts;
@@ -306,6 +332,10 @@ public final class Wallets {
     private WalletSecret secret(WalletId id) {
         String sealed = store.sealedSecret(id)
                 .orElseThrow(() -> new VaultException("wallet " + id + " is watch-only and has no secret"));
+        return open(id, sealed);
+    }
+
+    private WalletSecret open(WalletId id, String sealed) {
         byte[] bytes = vault.box().open(sealed, place(id));
         try {
             return WalletSecret.ofBytes(bytes);
@@ -350,7 +380,4 @@ public final class Wallets {
     public interface WriteScope {
         void write(Wallet wallet, Runnable store);
     }
-
-    /** A fresh wallet and the mnemonic that is shown once. */
-    public record Created(Wallet wallet, Mnemonic mnemonic) {}
 }

@@ -6,6 +6,8 @@
 /// wipe a passphrase in the configuration, nor the round keys of a cipher that has just ended, until that
 /// memory is reused.
 ///
+/// **New wallets follow from one seed**, which the package `seed` explains.
+///
 /// **The private key of an account is stored too**, under the same data key. A shop has far more customers than keys
 /// fit in memory, so most sales would otherwise derive one. Backups leave these keys out. A missing or damaged one is
 /// derived and stored when a request needs it and it is not in memory.

@@ -81,6 +81,8 @@ public enum WalletProblem implements ProblemCode {
 
     CARD_REVOKED(410),
 
+    BACKUP_TOO_LARGE(413),
+
     APPROVAL_NEEDED(422),
     ASSET_NOT_ALLOWED(422),
     BACKUP_DAMAGED(422),
@@ -114,6 +116,7 @@ public enum WalletProblem implements ProblemCode {
     HISTORY_MISSING(503),
     NO_ANSWER_IN_TIME(503),
     NO_NODE(503),
+    RESTORE_UNCONFIRMED(503),
     STANDSTILL(503),
     TOO_MANY_APPROVALS(503),
     TOO_MANY_LISTENERS(503),

@@ -1,5 +1,6 @@
 package dev.rensa.wallet.store;
 
+import dev.rensa.wallet.transfer.recovery.Loss;
 import dev.rensa.service.database.DeferredIndexes;
 import dev.rensa.service.database.RejectedRowException;
 import dev.rensa.service.database.Sql;
@@ -59,7 +60,11 @@ public final class JdbcArchive implements Archive {
             "card_due",
             "till_hour",
             "found_earning",
-            "erased_wallet");
+            "erased_wallet",
+            "restore_review",
+            "wallet_number");
+
+    private static final String LAST_OF_0_7 = "found_earning";
 
     /** They follow the other tables. A backup of a release up to 0.6 has the {@link OldTables} instead, anywhere. */
     static final List<String> PAYMENTS = List.of(
@@ -142,7 +147,7 @@ public final class JdbcArchive implements Archive {
     public void read(Reader reader) throws IOException {
         try {
             database.snapshot(sql -> {
-                for (String table : TABLES) {
+                for (String table : presentTables(sql)) {
                     read(sql, table, reader);
                 }
                 for (String table : PAYMENTS) {
@@ -153,6 +158,24 @@ public final class JdbcArchive implements Archive {
         } catch (UncheckedIOException e) {
             throw e.getCause();
         }
+    }
+
+    /** The backup command also reads the database of an earlier release, which lacks the last tables. */
+    private List<String> presentTables(Sql sql) throws SQLException {
+        List<String> present = sql.query(
+                database.isShared()
+                        ? "SELECT tablename FROM pg_tables WHERE schemaname = ANY (current_schemas(false))"
+                        : "SELECT name FROM sqlite_schema WHERE type = 'table'",
+                row -> row.getString(1));
+        return TABLES.stream()
+                .filter(table -> present.contains(table) || TABLES.indexOf(table) <= TABLES.indexOf(LAST_OF_0_7))
+                .toList();
+    }
+
+    @Override
+    public boolean awaitsReview() {
+        return database.snapshot(sql -> presentTables(sql).contains("restore_review")
+                && sql.number("SELECT 1 FROM restore_review WHERE confirmed_at IS NULL") == 1);
     }
 
     @Override
@@ -180,6 +203,7 @@ public final class JdbcArchive implements Archive {
 
                     RestoredRows.mark(sql, database.dialect(), lost.untilMillis());
                     sql.update("UPDATE event_counter SET backup_at = ?", lost.fromMillis());
+                    JdbcLossStore.open(sql, Loss.Cause.RESTORE, lost.fromMillis(), lost.untilMillis());
                     database.listener().backupRestored(sql);
                     return count(sql, lost);
                 } catch (IOException e) {

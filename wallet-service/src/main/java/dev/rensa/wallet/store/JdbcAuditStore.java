@@ -16,9 +16,9 @@ public final class JdbcAuditStore implements AuditStore {
     /** Sorts after every id, because ids are hexadecimal. */
     private static final String NEWEST = "g";
 
-    private final Database database;
+    private final WalletDatabase database;
 
-    public JdbcAuditStore(Database database) {
+    public JdbcAuditStore(WalletDatabase database) {
         this.database = database;
     }
 
@@ -31,6 +31,7 @@ public final class JdbcAuditStore implements AuditStore {
                 entry.actor(),
                 entry.action(),
                 entry.detail());
+        database.afterCommit(() -> database.witness().saw(entry.id(), entry.action()));
     }
 
     public boolean has(String action, String detail) {

@@ -229,8 +229,7 @@ public final class JdbcWalletStore implements WalletStore {
     /** A second request with the same reference waits here for the commit of the first, also on another replica. */
     private static void insert(Sql sql, Wallet wallet, Optional<String> sealedSecret) throws SQLException {
         String id = wallet.id().value();
-        String insert = Sql.insert("wallet", "id, label, reference, created_at")
-                + (wallet.reference() == null ? "" : " ON CONFLICT DO NOTHING");
+        String insert = Sql.insert("wallet", "id, label, reference, created_at") + " ON CONFLICT DO NOTHING";
         if (sql.update(insert, id, wallet.label(), wallet.reference(), wallet.createdAtMillis()) == 0) {
             throw new WalletExistsException();
         }

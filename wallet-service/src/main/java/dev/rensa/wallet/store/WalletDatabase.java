@@ -44,6 +44,7 @@ public final class WalletDatabase extends Database {
     private static final Logger LOG = Logger.getLogger(WalletDatabase.class);
 
     private final Fence fence = new Fence(this);
+    private final AuditWitness witness = new AuditWitness(this);
     private final StoreListener listener;
 
     /** Opens it for work that changes no transfer. */
@@ -122,6 +123,10 @@ public final class WalletDatabase extends Database {
 
     StoreListener listener() {
         return listener;
+    }
+
+    AuditWitness witness() {
+        return witness;
     }
 
     Fence fence() {

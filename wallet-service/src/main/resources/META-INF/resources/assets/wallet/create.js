@@ -32,6 +32,12 @@ async function make(parts, view) {
     return;
   }
   const reference = parts.reference.value.trim() || undefined;
+  if (request.words && request.passphrase && !reference) {
+    parts.error.textContent = say("passphraseNeedsReference");
+    parts.reference.closest("details").open = true;
+    parts.reference.focus();
+    return;
+  }
   let wallet;
   try {
     // The API answers a known reference with its wallet, which would look like a new one here.
@@ -45,7 +51,10 @@ async function make(parts, view) {
     return;
   }
   parts.form.reset();
-  if (wallet.mnemonic) {
+  if (wallet.returned) {
+    announce(say("walletReturned"));
+    location.hash = `#/wallets/${encodeURIComponent(wallet.id)}`;
+  } else if (wallet.mnemonic) {
     showWords(view, parts.root, wallet);
   } else {
     announce(say("walletMade"));

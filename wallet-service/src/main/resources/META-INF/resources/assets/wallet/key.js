@@ -8,6 +8,8 @@ export function keyView(failure, opened) {
   if (failure.code === "credentials-refused") {
     keepKey(null);
     explain(parts.error, failure);
+  } else if (failure.code === "restore-unconfirmed") {
+    explain(parts.error, failure);
   }
   parts.form.addEventListener("submit", (event) => {
     event.preventDefault();

@@ -27,6 +27,7 @@ import { payoutView } from "./payout.js";
 import { payoutReportView } from "./payouts.js";
 import { receiveView } from "./receive.js";
 import { receivedView } from "./received.js";
+import { reviewView } from "./review.js";
 import { sendView } from "./send.js";
 import { isSignedIn, showSession, signInAgain } from "../session.js";
 import { settingsView } from "./settings.js";
@@ -80,6 +81,7 @@ const ROUTES = [
   [/^#\/keys$/, "administration", keysView],
   [/^#\/webhooks$/, "administration", webhooksView],
   [/^#\/backups$/, "administration", backupsView],
+  [/^#\/review$/, "administration", reviewView],
 ];
 
 const content = document.getElementById("content");
@@ -116,7 +118,7 @@ async function route() {
     content.replaceChildren(copy("view-loading").root);
   }
   const next = await viewOf(pattern, make).catch((failure) =>
-    failure instanceof Problem && failure.status === 401 ? strangerView(failure) : problemView(failure),
+    failure instanceof Problem && needsOtherKey(failure) ? strangerView(failure) : problemView(failure),
   );
   if (visit === visits) {
     enter(next);
@@ -124,6 +126,11 @@ async function route() {
       wake();
     }
   }
+}
+
+/** After a restore, only the administrator's key of the settings opens the page. */
+function needsOtherKey(problem) {
+  return problem.status === 401 || problem.code === "restore-unconfirmed";
 }
 
 async function viewOf(pattern, make) {

@@ -1,12 +1,9 @@
 // The notices above every view that come from the wallet's status.
-import { fillList, say, setOptional, setText, timeText } from "./dom.js";
+import { fillList, say, setOptional, setText } from "./dom.js";
 import { hasNode } from "./network.js";
 
 /** Every start has a short recovery phase, which needs no notice. */
 const SHORT_RECOVERY_MILLIS = 3000;
-
-/** The wallet reports its last restore for ever, and cannot know when the operator has finished its steps. */
-const RECENT_RESTORE_MILLIS = 86_400_000;
 
 const WAITS = {
   blocks: "waitsForBlocks",
@@ -18,7 +15,7 @@ const WAITS = {
 };
 
 export function showNotices(status) {
-  const { obstacles = [], reconciliation, recovery, lastRestore, timeMillis } = status;
+  const { obstacles = [], reconciliation, recovery, timeMillis } = status;
   const problem = reconciliation?.problem?.code;
   for (const notice of document.querySelectorAll("[data-problem-code]")) {
     notice.hidden = notice.dataset.problemCode !== problem;
@@ -32,17 +29,11 @@ export function showNotices(status) {
   const age = (millis) => Number(timeMillis) - Number(millis);
   const isRecovering = hasNode(status) && recovery && age(recovery.sinceMillis) >= SHORT_RECOVERY_MILLIS;
   setOptional(document.getElementById("notice-recovery"), isRecovering && recoveryText(recovery));
-  const isRestored = lastRestore && age(lastRestore.lostUntilMillis) < RECENT_RESTORE_MILLIS;
-  setOptional(document.getElementById("notice-restore"), isRestored && restoreText(lastRestore));
 }
 
 function recoveryText({ waitsFor }) {
   const known = waitsFor.filter((code) => code in WAITS);
   return [say("noticeRecovery"), ...known.map((code) => say(WAITS[code]))].join(" ");
-}
-
-function restoreText({ lostFromMillis, lostUntilMillis }) {
-  return say("noticeRestore", timeText(lostFromMillis), timeText(lostUntilMillis));
 }
 
 function showStuckTransfers(ids) {

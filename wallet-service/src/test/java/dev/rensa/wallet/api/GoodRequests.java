@@ -278,6 +278,8 @@ final class GoodRequests {
         good("DELETE /webhooks/{webhookId}", webhook, null);
         good("POST /backup", Map.of(), "{\"passphrase\":\"correct horse battery staple\"}");
         good("POST /restore/release", Map.of(), null);
+        good("GET /restore/review", Map.of(), null);
+        good("POST /restore/confirm", Map.of(), null);
         good("POST /ledger/adopt", Map.of(), "{\"payAgain\":false}");
     }
 

@@ -9,6 +9,7 @@ import static org.hamcrest.Matchers.hasItem;
 import static org.hamcrest.Matchers.notNullValue;
 import static org.hamcrest.Matchers.nullValue;
 
+import dev.rensa.wallet.store.WalletDatabase;
 import dev.rensa.protocol.address.Address;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.wallet.access.ApiKeyStore;
@@ -81,7 +82,42 @@ public class GuardedAccessTest {
     @Inject
     AccessClocks clocks;
 
+    @Inject
+    WalletDatabase database;
+
     private FakeIssuer issuer;
+
+    @Test
+    void shouldAdmitOnlyTheAdministratorsOfTheSettingsUntilALossIsConfirmed() {
+        String stored = key("admin");
+        Instant expiry = Instant.now().plus(Duration.ofHours(1));
+        String person = issuer.token("ann", GuardedSettings.AUDIENCE, "admin", expiry);
+        String reader = issuer.token("bob", GuardedSettings.AUDIENCE, "reader", expiry);
+        database.update("INSERT INTO restore_review (id, cause, lost_from, lost_until, compared)"
+                + " VALUES (1, 'restore', 1, 2, 1)");
+        try {
+            admin().get("/restore/review").then().body("open", equalTo(true)).body("lostUntilMillis", equalTo(2));
+
+            problem(with(stored).get("/wallets"), 503, "restore-unconfirmed").header("Retry-After", notNullValue());
+            problem(with(stored).post("/restore/confirm"), 503, "restore-unconfirmed");
+            problem(bearer(reader).get("/wallets"), 503, "restore-unconfirmed");
+            post(given(), "/cards/view", "{}").body("code", equalTo("restore-unconfirmed"));
+            problem(given().get("/wallets"), 401, "credentials-required");
+            given().get("/").then().statusCode(200);
+            assertThat(with(stored).get("/status").jsonPath().getList("obstacles.code", String.class))
+                    .contains("restore-unconfirmed");
+            bearer(person).get("/wallets").then().statusCode(200);
+            problem(admin().post("/restore/confirm?lostUntilMillis=1"), 409, "changed-meanwhile");
+
+            admin().post("/restore/confirm?lostUntilMillis=2").then().body("open", equalTo(false));
+
+            with(stored).get("/wallets").then().statusCode(200);
+            admin().get("/audit").then().body("entries[0].action", equalTo("restore-confirmed"));
+        } finally {
+            database.update("DELETE FROM restore_review");
+            admin().get("/restore/review");
+        }
+    }
 
     @Test
     void shouldAskForCredentials() {
@@ -138,7 +174,8 @@ public class GuardedAccessTest {
                 + " POST /vault/lock; POST /vault/unlock; POST /vault/passphrase; POST /received/search;"
                 + " GET /webhooks; POST /webhooks; DELETE /webhooks/x; POST /webhooks/x/test; POST /webhooks/x/retry;"
                 + " PATCH /webhooks/x; POST /webhooks/x/secret;"
-                + " GET /webhooks/x/deliveries; POST /backup; POST /restore/release; POST /ledger/adopt",
+                + " GET /webhooks/x/deliveries; POST /backup; POST /restore/release; POST /ledger/adopt;"
+                + " GET /restore/review; POST /restore/confirm; POST /restore/search",
         "spender, PATCH /wallets/faucet; POST /wallets/faucet/accounts; PATCH /wallets/faucet/accounts/0;"
                 + " POST /wallets/faucet/transfers; POST /wallets/faucet/transfers/x/fee;"
                 + " POST /wallets/faucet/transfers/x/cancel; POST /wallets/faucet/payouts; PUT /contacts/x;"

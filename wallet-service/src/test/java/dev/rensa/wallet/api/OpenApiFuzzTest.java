@@ -41,6 +41,9 @@ class OpenApiFuzzTest {
     /** What no request to a wallet that is in use can be: it takes a file into one that is empty. */
     private static final Set<String> NEVER_SERVED = Set.of("POST /restore");
 
+    /** A search of many days would keep a core busy for the rest of the run. */
+    private static final String SEARCH = "POST /restore/search";
+
     /** They would end what the others need: they come last. */
     private static final Set<String> LAST = Set.of("POST /vault/lock", "POST /vault/passphrase");
 
@@ -67,6 +70,7 @@ class OpenApiFuzzTest {
         good.callAll();
         OpenApiRequests requests = new OpenApiRequests(description(), new Random(seed), good.ids(), good.served());
         List<String> operations = new ArrayList<>(requests.operations());
+        operations.remove(SEARCH);
         assertThat(good.refused()).isEmpty();
         assertThat(good.served().keySet())
                 .containsExactlyInAnyOrderElementsOf(operations.stream()

@@ -3,6 +3,7 @@ package dev.rensa.wallet.api;
 import static io.restassured.RestAssured.given;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rensa.wallet.key.TestWallets;
 import dev.rensa.protocol.crypto.PrivateKey;
 import dev.rensa.protocol.mnemonic.Mnemonic;
 import dev.rensa.wallet.api.admin.AdminBodies;
@@ -134,7 +135,7 @@ class SecretsTest {
     /** Makes, imports, misspells, signs, locks, fails; keeps every answer but those that show a secret once. */
     private Map<String, String> live() {
         Map<String, String> secrets = new LinkedHashMap<>();
-        Response fresh = post("/wallets", "{\"label\":\"fresh\",\"passphrase\":\"" + PASSPHRASE + "\"}");
+        Response fresh = post("/wallets", "{\"label\":\"fresh\",\"reference\":\"fresh\",\"passphrase\":\"" + PASSPHRASE + "\"}");
         secrets.put("fresh mnemonic", fresh.path("mnemonic"));
         Response key = post("/keys", "{\"name\":\"k\",\"role\":\"reader\"}");
         secrets.put("API key", key.path("secret"));
@@ -201,7 +202,7 @@ class SecretsTest {
                 WalletSecret secret = new WalletSecret(Mnemonic.parse(LETTER), PASSPHRASE.toCharArray())) {
             all.add(mnemonic);
             all.add(secret);
-            all.add(new Wallets.Created(wallet, mnemonic));
+            all.add(new TestWallets.Created(wallet, mnemonic));
         }
         all.add(wallet);
         all.add(vault);

@@ -14,14 +14,11 @@ class EarlierDatabaseTest {
 
     @ParameterizedTest
     @CsvSource({"88, true", "90, false"})
-    void shouldWarnOfTheConversionOnlyWhileItIsDue(String version, boolean warns, @TempDir Path directory) {
+    void shouldRefuseTheBackupOnlyBeforeTheConversion(String version, boolean isRefused, @TempDir Path directory) {
         SQLiteDataSource source = new SQLiteDataSource();
         source.setUrl("jdbc:sqlite:" + directory.resolve("wallet.db"));
         Flyway.configure().dataSource(source).target(version).load().migrate();
 
-        String advice = EarlierDatabase.backupAdvice(source, "copy the folder");
-
-        assertThat(advice).contains("copy the folder");
-        assertThat(advice.contains("converts the database for good")).isEqualTo(warns);
+        assertThat(EarlierDatabase.isUnconverted(source)).isEqualTo(isRefused);
     }
 }

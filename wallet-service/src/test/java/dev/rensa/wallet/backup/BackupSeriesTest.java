@@ -3,6 +3,7 @@ package dev.rensa.wallet.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
+import java.io.InputStream;
 import dev.rensa.fixture.GitRepository;
 import dev.rensa.wallet.fixture.TestDatabase;
 import dev.rensa.wallet.key.MasterSecret;
@@ -39,15 +40,40 @@ class BackupSeriesTest implements BackupSeries.Register {
 
     @BeforeEach
     void makeOneBackup() throws IOException {
-        SecureRandom random = new SecureRandom();
-        database = TestDatabase.sqlite(directory).open();
-        Path secret = directory.resolve("secret");
-        MasterSecret.generate(secret, random);
-        Vault vault = Vault.open(
-                new JdbcVaultStore(database), Optional.of(MasterSecret.ofFile(secret)), random, Clock.systemUTC());
-        backups = new Backups(new JdbcArchive(database, () -> null), vault, random, Clock.systemUTC());
+        openWallet("own");
         folder = new BackupSeries(directory.resolve("backups"));
         first = backUp(10, 1);
+    }
+
+    private void openWallet(String name) throws IOException {
+        SecureRandom random = new SecureRandom();
+        Path home = Files.createDirectories(directory.resolve(name));
+        database = TestDatabase.sqlite(home).open();
+        MasterSecret secret = MasterSecret.ofFile(Files.writeString(home.resolve("secret"), "5e".repeat(16)));
+        Vault vault = Vault.open(new JdbcVaultStore(database), Optional.of(secret), random, Clock.systemUTC());
+        backups = new Backups(new JdbcArchive(database, () -> null), vault, random, Clock.systemUTC());
+    }
+
+    @Test
+    void shouldGoOnAfterAFailoverHasLostTheRecordOfTheNewestBackup() throws IOException {
+        names.clear();
+
+        assertThat(backUp(20, 2)).exists();
+    }
+
+    @Test
+    void shouldKeepANewerBackupWhileTheRestoreOfAnOlderOneIsUnconfirmed() throws IOException {
+        Path newer = backUp(20, 2);
+        openWallet("restored");
+        try (InputStream file = Files.newInputStream(first);
+                Backups.Opened backup = backups.open(file, "a passphrase")) {
+            backup.restore(() -> {});
+        }
+        names.remove(newer.getFileName().toString());
+
+        assertThatIOException().isThrownBy(() -> backUp(30, 1)).withMessageContaining("unconfirmed restore");
+        database.update("UPDATE restore_review SET confirmed_at = 1");
+        assertThat(backUp(30, 1)).exists();
     }
 
     @Test
@@ -90,6 +116,7 @@ class BackupSeriesTest implements BackupSeries.Register {
         assertThatIOException().isThrownBy(() -> backUp(20, 1)).withMessageContaining("too long");
 
         names.clear();
+        openWallet("other");
         assertThatIOException().isThrownBy(() -> backUp(30, 1)).withMessageContaining("another wallet");
 
         assertThat(folder.newest()).contains(first);
@@ -105,9 +132,11 @@ class BackupSeriesTest implements BackupSeries.Register {
 
         Set<String> own = Set.copyOf(names);
         names.clear();
+        openWallet("other");
         assertThatIOException().isThrownBy(() -> backUp(30, 1)).withMessageContaining("another wallet");
 
         names.addAll(own);
+        openWallet("own");
         assertThat(backUp(30, 1)).exists();
         assertThat(first).doesNotExist();
         assertThat(unlisted).doesNotExist();

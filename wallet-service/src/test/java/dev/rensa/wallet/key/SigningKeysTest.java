@@ -97,6 +97,6 @@ class SigningKeysTest {
     }
 
     private Wallets restarted() {
-        return new Wallets(new JdbcWalletStore(database), vault, RANDOM, Clock.systemUTC());
+        return new Wallets(new JdbcWalletStore(database), vault, Clock.systemUTC());
     }
 }

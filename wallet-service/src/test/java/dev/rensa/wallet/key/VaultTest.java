@@ -3,6 +3,7 @@ package dev.rensa.wallet.key;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.rensa.protocol.mnemonic.Mnemonic;
 import dev.rensa.fixture.GitRepository;
 import dev.rensa.wallet.fixture.TestDatabase;
 import dev.rensa.wallet.store.JdbcVaultStore;
@@ -114,9 +115,9 @@ class VaultTest {
         MasterSecret passphrase = MasterSecret.ofPassphrase("open sesame");
         Vault vault = vault(database, passphrase);
         SecretBox box = vault.box();
-        Wallets wallets = new Wallets(new JdbcWalletStore(database), vault, RANDOM, Clock.systemUTC());
+        Wallets wallets = new Wallets(new JdbcWalletStore(database), vault, Clock.systemUTC());
 
-        Wallets.Created created = TestWallets.create(wallets, "a label");
+        TestWallets.Created created = TestWallets.create(wallets, "a label");
         byte[] entropy = created.mnemonic().toEntropy();
         Account account = created.wallet().accounts().getFirst();
         byte[] key = wallets.signingKey(account.wallet(), account.index(), account.key())
@@ -150,8 +151,8 @@ class VaultTest {
     void shouldRefuseAMnemonicThatAWalletHolds() {
         WalletDatabase database = TestDatabase.sqlite(directory).open();
         Wallets wallets =
-                new Wallets(new JdbcWalletStore(database), vault(database, generatedFile()), RANDOM, Clock.systemUTC());
-        Wallets.Created created = TestWallets.create(wallets, "first");
+                new Wallets(new JdbcWalletStore(database), vault(database, generatedFile()), Clock.systemUTC());
+        TestWallets.Created created = TestWallets.create(wallets, "first");
 
         assertThatThrownBy(() -> TestWallets.importMnemonic(wallets, "second", created.mnemonic()))
                 .isInstanceOf(WalletExistsException.class)
@@ -202,7 +203,7 @@ class VaultTest {
     void shouldSignNothingWithKeysThatWereReadBeforeTheLock() {
         Vault vault = vault(TestDatabase.sqlite(directory).open(), generatedFile());
         Wallets wallets = new Wallets(
-                new JdbcWalletStore(TestDatabase.sqlite(directory).open()), vault, RANDOM, Clock.systemUTC());
+                new JdbcWalletStore(TestDatabase.sqlite(directory).open()), vault, Clock.systemUTC());
         Account account =
                 TestWallets.create(wallets, "till").wallet().accounts().getFirst();
         wallets.signingKey(account.wallet(), 0, account.key());
@@ -259,10 +260,9 @@ class VaultTest {
         Wallets wallets = new Wallets(
                 new JdbcWalletStore(TestDatabase.sqlite(directory).open()),
                 vault(TestDatabase.sqlite(directory).open(), generatedFile()),
-                RANDOM,
                 Clock.systemUTC());
-        Wallets.Created created =
-                wallets.create(new WalletName("hidden", null), 24, "正しい馬".toCharArray(), (_, write) -> write.run());
+        TestWallets.Created created =
+                TestWallets.create(wallets, "hidden", Mnemonic.generate(RANDOM, 24), "正しい馬");
         Account first = created.wallet().accounts().getFirst();
 
         Account second = wallets.addAccount(created.wallet(), "second");

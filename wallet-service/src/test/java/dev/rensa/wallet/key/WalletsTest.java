@@ -44,12 +44,12 @@ class WalletsTest {
 
     @Test
     void shouldPayFromAnAccountThatAnotherReplicaAdded() {
-        Wallets wallets = new Wallets(store, vault, RANDOM, Clock.systemUTC());
+        Wallets wallets = new Wallets(store, vault, Clock.systemUTC());
         Wallet wallet = TestWallets.create(wallets, "till").wallet();
         assertThat(wallets.payer(wallet.id(), 0)).contains(wallet);
         WalletDatabase elsewhere = TestDatabase.sqlite(directory).open();
         Account second =
-                new Wallets(new JdbcWalletStore(elsewhere), vault, RANDOM, Clock.systemUTC()).addAccount(wallet, null);
+                new Wallets(new JdbcWalletStore(elsewhere), vault, Clock.systemUTC()).addAccount(wallet, null);
 
         assertThat(wallets.payer(wallet.id(), 1).flatMap(found -> found.account(1)))
                 .contains(second);
@@ -144,7 +144,7 @@ class WalletsTest {
     }
 
     private Wallets wallets(WalletStore walletStore) {
-        return new Wallets(walletStore, vault, RANDOM, Clock.systemUTC());
+        return new Wallets(walletStore, vault, Clock.systemUTC());
     }
 
     /** Tells when a signer reads a secret, after which it derives the key. */

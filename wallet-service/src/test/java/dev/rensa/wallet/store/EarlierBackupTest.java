@@ -2,6 +2,10 @@ package dev.rensa.wallet.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.sqlite.SQLiteDataSource;
+import org.flywaydb.core.Flyway;
 import dev.rensa.wallet.backup.Archive;
 import dev.rensa.wallet.backup.LostPeriod;
 import dev.rensa.wallet.fixture.TestDatabase;
@@ -42,6 +46,25 @@ class EarlierBackupTest {
 
         assertThat(present.first("SELECT chain FROM payout", row -> row.getInt(1)))
                 .contains(0);
+    }
+
+    /** Release 0.7 ends with migration 90, and release 0.8 with migration 95. */
+    @ParameterizedTest
+    @ValueSource(strings = {"90", "95"})
+    void shouldBackUpTheDatabaseOfAnEarlierReleaseWithoutMigratingIt(String version) throws IOException {
+        SQLiteDataSource source = new SQLiteDataSource();
+        source.setUrl("jdbc:sqlite:" + directory.resolve("earlier.db"));
+        Flyway.configure().dataSource(source).target(version).load().migrate();
+        WalletDatabase former = new WalletDatabase(source);
+        former.update("INSERT INTO wallet (id, label, created_at) VALUES ('till', 'till', 1)");
+        JdbcArchive earlier = new JdbcArchive(former, () -> null);
+
+        Archive.Restored restored = new JdbcArchive(database("present"), () -> null)
+                .restore(earlier::read, (secret, _) -> secret, new LostPeriod(0, 1));
+
+        assertThat(restored.wallets()).isEqualTo(1);
+        assertThat(earlier.version()).isEqualTo(version);
+        assertThat(earlier.awaitsReview()).isFalse();
     }
 
     @Test

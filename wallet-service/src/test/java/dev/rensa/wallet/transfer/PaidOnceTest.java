@@ -95,7 +95,7 @@ class PaidOnceTest {
         chain.moveClockTo(clock.instant());
         start(TestDatabase.sqlite(directory), first, second);
         withoutPayer = database.copyTo(directory.resolve("without-payer"));
-        Wallets.Created created = TestWallets.create(wallet.wallets(), "payer");
+        TestWallets.Created created = TestWallets.create(wallet.wallets(), "payer");
         words = created.mnemonic();
         payer = created.wallet().accounts().getFirst();
         chain.fund(payer.key(), FUNDS);

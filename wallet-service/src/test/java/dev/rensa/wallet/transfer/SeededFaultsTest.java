@@ -86,7 +86,7 @@ class SeededFaultsTest {
     void open() throws IOException {
         start(TestDatabase.sqlite(directory));
         twin = new WalletBench(Files.createDirectory(directory.resolve("twin")), chain, nodes);
-        Wallets.Created created = TestWallets.create(wallet.wallets(), "shop");
+        TestWallets.Created created = TestWallets.create(wallet.wallets(), "shop");
         payer = created.wallet().accounts().getFirst();
         twinPayer = TestWallets.importMnemonic(twin.wallets(), "office", created.mnemonic())
                 .accounts()

@@ -2,6 +2,9 @@ package dev.rensa.wallet.web;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 
+import jakarta.inject.Inject;
+import dev.rensa.wallet.transfer.recovery.RestoreReview;
+import dev.rensa.wallet.store.WalletDatabase;
 import com.microsoft.playwright.Download;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
@@ -31,6 +34,12 @@ import org.junit.jupiter.api.Test;
 class AdministrationPageTest extends PageTestBase {
 
     private static final String PASSPHRASE = "correct horse battery staple";
+
+    @Inject
+    WalletDatabase database;
+
+    @Inject
+    RestoreReview review;
 
     /** The wallet's own answers would shut the other tests out: from the first key on, every call needs one. */
     @Test
@@ -136,6 +145,31 @@ class AdministrationPageTest extends PageTestBase {
         Chromium.requireAccessible(page);
         Chromium.shoot(page, "backups-en-light");
         expectConsoleError("409 (Conflict)");
+    }
+
+    @Test
+    void shouldConfirmARestoreOnlyAfterEachPointIsTicked() {
+        database.update("INSERT INTO restore_review (id, cause, lost_from, lost_until, compared)"
+                + " VALUES (1, 'restore', 1000, 2000, 1)");
+        try {
+            review.refresh();
+            Page page = open("en", ColorScheme.LIGHT, DESKTOP);
+            page.navigate("/");
+            link(page, "Review after a restore").click();
+            button(page, "Confirm").click();
+            assertThat(page.getByText("Tick each point first.")).isVisible();
+            Chromium.requireAccessible(page);
+
+            page.getByRole(AriaRole.CHECKBOX).all().forEach(Locator::check);
+            button(page, "Confirm").click();
+            page.getByRole(AriaRole.DIALOG).getByText("Confirm").last().click();
+
+            assertThat(page.getByText("No restore or rollback waits")).isVisible();
+            assertThat(page.locator("[data-obstacle=restore-unconfirmed]")).isHidden();
+        } finally {
+            database.update("DELETE FROM restore_review");
+            review.refresh();
+        }
     }
 
     private static void answerOfKeys(Route route, List<String> keys) {

@@ -242,10 +242,10 @@ class WalletPageTest extends PageTestBase {
     }
 
     @Test
-    void shouldShowRecoveryStuckTransfersAndARecentRestore() {
+    void shouldShowRecoveryStuckTransfersAndAnUnconfirmedRestore() {
         String fields = """
             , "timeMillis": 60000, "recovery": {"sinceMillis": 0, "waitsFor": ["sales"]},
-            "lastRestore": {"lostFromMillis": 0, "lostUntilMillis": 1000},
+            "obstacles": [{"code": "restore-unconfirmed"}],
             "reconciliation": {"problem": {"code": "transfer-stuck"}, "stuckTransfers": ["first-in-line"]}}
             """;
         Page page = open("en", ColorScheme.LIGHT, DESKTOP);
@@ -259,7 +259,7 @@ class WalletPageTest extends PageTestBase {
         page.navigate("/");
 
         assertThat(page.locator("#notices > :visible"))
-                .containsText(new String[] {"transfer-stuck", "rebuilding sales", "has lost its changes"});
+                .containsText(new String[] {"transfer-stuck", "rebuilding sales", "has lost recent changes"});
         assertThat(link(page, "first-in-line")).hasAttribute("href", "#/transfers/first-in-line");
         Chromium.requireAccessible(page);
     }

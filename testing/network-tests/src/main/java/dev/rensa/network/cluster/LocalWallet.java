@@ -1,5 +1,6 @@
 package dev.rensa.network.cluster;
 
+import dev.rensa.client.RestoreDesk;
 import dev.rensa.client.Rensa;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -53,6 +54,17 @@ public final class LocalWallet extends LocalService implements AutoCloseable {
 
     public Rensa client() {
         return client;
+    }
+
+    /** Waits until the wallet knows of a restore or a rollback, and confirms it as its administrator. */
+    public void confirmRestore() {
+        RestoreDesk desk = client.restores();
+        Await.until(
+                "the wallet asks for a confirmation",
+                Duration.ofMinutes(1),
+                () -> desk.review().toString(),
+                () -> desk.review().isOpen());
+        desk.confirm(desk.review());
     }
 
     /** SIGTERM, if it runs. */

@@ -7,6 +7,7 @@ import static dev.rensa.network.kubernetes.ProductionRelease.PODS;
 import static dev.rensa.network.kubernetes.Surroundings.MACHINES;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rensa.client.RestoreDesk;
 import dev.rensa.client.http.HttpCall;
 import java.io.IOException;
 import java.net.http.HttpClient;
@@ -259,6 +260,9 @@ public final class Rehearsal {
         String trustedBlock = Installation.trustedBlockIn(log);
         release.upgrade("--set=wallet.replicas=1", trustedBlock);
         Instant started = Instant.now();
+        RestoreDesk desk = business.admin().restores();
+        assertThat(desk.review().isOpen()).as("the wallet asks for a confirmation").isTrue();
+        desk.confirm(desk.review());
         report.check("restore", () -> awaitLostSales(chainSaved, walletSaved));
         repeatSales(walletSaved);
         release.upgrade(trustedBlock);

@@ -16,6 +16,7 @@ class JobCommandTest {
             case $* in
                 *"pods --selector job-name=rensa-"*"--sort-by .metadata.creationTimestamp"*) printf 'pod/first\\npod/last\\n' ;;
                 *creationTimestamp*) echo "${since:-}" ;;
+                *"get jobs"*) echo "${left:-}" ;;
                 *configmap* | *cronjob*) echo "${stored-$*}" ;;
                 *--filename*) echo "CREATED $(cat)" ;;
                 *conditions*) echo "${end:-SuccessCriteriaMet Complete}" ;;
@@ -51,6 +52,8 @@ class JobCommandTest {
         JOB_START_SECONDS=0 end=Pending job_command restore | 1 | has had no running pod | DELETED
         JOB_START_SECONDS=0 end=Running ready=1 job_command restore --timeout 1 | 1 | has not ended within 1 s | DELETED
         job_command restore --timeout soon      | 1 | needs a number of seconds      | CREATED
+        left=job.batch/rensa-import-4 job_command restore --check | 1 | delete job rensa-import-4 | DELETED
+        left=job.batch/other-import-4 job_command restore --check; echo ready | 0 | ready | still exists
         """)
     void shouldCreateOnlyAMissingJobAndDeleteItOnlyAfterSuccess(String command, int status, String said, String unsaid)
             throws IOException {

@@ -195,6 +195,7 @@ class ProductionIT {
             HttpResponse<String> answer = network.http().send(restore(restored.url(), backup), BodyHandlers.ofString());
 
             assertThat(answer.statusCode()).as(answer.body()).isEqualTo(200);
+            restored.confirmRestore();
             assertThat(restored.client().wallets().find("cafe").map(RensaWallet::address))
                     .contains(cafe.address());
         }

@@ -102,6 +102,7 @@ class ReleasedDataIT {
             new WalletContent(wallet.url()).restore(released.bytes("wallet.backup"), PASSPHRASE);
 
             assertWallet(wallet, expected);
+            wallet.confirmRestore();
             pay(network.nodes().getFirst(), wallet, expected.path("wallets"));
         }
     }

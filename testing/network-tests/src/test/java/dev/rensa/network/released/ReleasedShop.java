@@ -24,6 +24,9 @@ import java.util.Map;
  */
 final class ReleasedShop implements AutoCloseable {
 
+    /** The keys of a backup cannot confirm its restore, so such a wallet has this one in its settings. */
+    static final String OPERATOR_KEY = "the-key-of-the-operator-who-restores";
+
     static final ReleasedData DATA = new ReleasedData("0.4");
     static final Duration BOUND = Duration.ofMinutes(2);
 

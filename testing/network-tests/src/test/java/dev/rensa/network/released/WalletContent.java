@@ -1,5 +1,7 @@
 package dev.rensa.network.released;
 
+import dev.rensa.transport.RouteVariables;
+import java.time.Duration;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
@@ -22,6 +24,11 @@ public final class WalletContent {
 
     public WalletContent(URI wallet) {
         this.wallet = LocalService.withAdminKey(wallet);
+    }
+
+    /** For a wallet that needs a key. */
+    public WalletContent(URI wallet, String key) {
+        this.wallet = new JsonClient(wallet.toString(), RouteVariables.of(System.getenv()), Duration.ofMinutes(1), Map.of("X-Rensa-Api-Key", key));
     }
 
     /** Each wallet with its balance and how many payments it made and received. */

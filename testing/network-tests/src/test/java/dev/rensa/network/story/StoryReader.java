@@ -64,7 +64,10 @@ final class StoryReader {
         recordPayments("received", RECEIVED_STATES);
         pages("/wallets?", "after", "wallets");
         pages("/approvals?asset=all&", "before", "approvals");
-        pages("/audit?", "before", "entries");
+        if (!wallet.wasRestored()) {
+            // The last release has no entry for the confirmation of a restore.
+            pages("/audit?", "before", "entries");
+        }
         for (Party party : Party.ALL) {
             String path = wallet.path(party);
             recordBooks(path, "", height);

@@ -38,6 +38,7 @@ final class StoryWallet implements AutoCloseable {
                 Files.writeString(run.home().resolve("master.secret"), "the master secret of the wallet in the story");
         set("master-secret-file", secret.toString());
         set("nodes", network.nodes().getFirst().url().toString());
+        set("access.admin-key", LocalService.ADMIN_KEY);
         set("confirmations", "2");
         set("webhooks.allowed-hosts", "127.0.0.1");
         set("resubmit-interval", "1s");
@@ -95,7 +96,15 @@ final class StoryWallet implements AutoCloseable {
         stop();
         useEmptyDatabase();
         start();
-        new WalletContent(service.url()).restore(backup, PASSPHRASE);
+        new WalletContent(service.url(), LocalService.ADMIN_KEY).restore(backup, PASSPHRASE);
+        // The last release asks for no confirmation.
+        if (service.client().status().obstacles().contains("restore-unconfirmed")) {
+            service.confirmRestore();
+        }
+    }
+
+    boolean wasRestored() {
+        return databases > 1;
     }
 
     /** Waits until the wallet has read the newest block of its node, and returns the block's height. */

@@ -85,6 +85,22 @@ public final class AdminViews {
     /** A summary of the restored data. */
     public record RestoredView(int wallets, int transfers, int heldTransfers, int openTransfers, String warning) {}
 
+    /** What to check after a restore or a rollback. */
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    public record ReviewView(
+            boolean open,
+            @Nullable String cause,
+            @Nullable Long lostFromMillis,
+            @Nullable Long lostUntilMillis,
+            @Nullable Long confirmedAtMillis,
+            List<KeyView> keys,
+            long cards,
+            long policies,
+            long webhooks,
+            long erasedWallets,
+            long waitingTransfers,
+            boolean searching) {}
+
     /** The result of releasing held transfers. */
     public record ReleasedView(int released, int held) {}
 

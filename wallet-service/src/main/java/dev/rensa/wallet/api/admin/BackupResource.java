@@ -3,6 +3,7 @@ package dev.rensa.wallet.api.admin;
 import static dev.rensa.wallet.transfer.recovery.RecoveryNeed.COMPLETE_HISTORY;
 import static dev.rensa.wallet.transfer.recovery.RecoveryNeed.NEXT_NONCE;
 
+import dev.rensa.wallet.backup.TemporarySpace;
 import dev.rensa.protocol.api.AccountView;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PublicKey;
@@ -69,6 +70,7 @@ public class BackupResource {
     private final AuditLog audit;
     private final Caller caller;
     private final KeyExport export;
+    private final TemporarySpace space;
 
     /** Only one runs at a time, because each uses the disk and 64 MiB for key derivation. */
     private final Semaphore turn = new Semaphore(1);
@@ -84,7 +86,9 @@ public class BackupResource {
             KeyRing ring,
             AuditLog audit,
             Caller caller,
-            KeyExport export) {
+            KeyExport export,
+            TemporarySpace space) {
+        this.space = space;
         this.export = export;
         this.nodes = nodes;
         this.backups = backups;
@@ -107,6 +111,7 @@ public class BackupResource {
                     + "approvals, API keys, webhooks, transfers and both logs")
     @APIResponse(responseCode = "200", description = "The file; docs/operate/backup.md describes it")
     @APIResponse(responseCode = "403", description = "key-export-off")
+    @APIResponse(responseCode = "413", description = "backup-too-large")
     @APIResponse(responseCode = "423", description = "locked")
     @APIResponse(responseCode = "503", description = "busy: another backup is being made or restored")
     @RecoveryNeeds({})
@@ -120,9 +125,9 @@ public class BackupResource {
 
         wallets.requireUnlocked();
         takeTurn();
-        java.nio.file.Path file = Files.createTempFile("rensa-wallet-", ".backup");
+        java.nio.file.Path file = Files.createTempFile(space.directory(), "rensa-wallet-", ".backup");
         try {
-            try (OutputStream output = Files.newOutputStream(file)) {
+            try (OutputStream output = space.write(file)) {
                 backups.write(output, body.passphrase());
             }
             audit.addForBackup(caller.actor(), "backup-made", Files.size(file) + " bytes");

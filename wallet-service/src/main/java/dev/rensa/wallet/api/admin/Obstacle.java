@@ -8,6 +8,10 @@ public enum Obstacle {
     NO_NODE(true, "No node is usable. Read each node's `reason`, and start one."),
     VAULT_LOCKED(true, "The vault is locked. Unlock it on the wallet's page, or with POST /vault/unlock."),
     TOO_MANY_OPEN_TRANSFERS(true, "The limit of open transfers is reached. Find out why they do not become final."),
+    RESTORE_UNCONFIRMED(
+            false,
+            "The database went back, so revoked keys and cards may be valid again. Only an administrator of the settings"
+                    + " is admitted, and no payment is signed. Check and confirm with `rensa wallet review`."),
     CANNOT_WRITE(false, "Some payments fail in the database. Read the cause in `stalledTasks`."),
     RECOVERY_STUCK(false, "The recovery phase takes too long. Read what it waits for in `recovery`."),
     STANDSTILL(false, "The network makes no blocks, so no payment becomes final and sales are refused.");

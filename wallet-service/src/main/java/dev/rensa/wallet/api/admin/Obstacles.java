@@ -1,5 +1,6 @@
 package dev.rensa.wallet.api.admin;
 
+import dev.rensa.wallet.transfer.recovery.RestoreReview;
 import dev.rensa.service.database.PrimaryWatch;
 import dev.rensa.service.progress.Progress;
 import dev.rensa.service.progress.Task;
@@ -27,8 +28,10 @@ public final class Obstacles {
     private final Tracker tracker;
     private final Nodes nodes;
     private final Vault vault;
+    private final RestoreReview review;
 
-    Obstacles(Progress progress, TransferWriter writer, Tracker tracker, Nodes nodes, Vault vault) {
+    Obstacles(Progress progress, TransferWriter writer, Tracker tracker, Nodes nodes, Vault vault, RestoreReview review) {
+        this.review = review;
         this.databaseCheck = progress.task(PrimaryWatch.TASK);
         this.writer = writer;
         this.tracker = tracker;
@@ -47,6 +50,7 @@ public final class Obstacles {
             case NO_NODE -> nodes.network().isEmpty() || nodes.usable().isEmpty();
             case VAULT_LOCKED -> vault.isLocked();
             case TOO_MANY_OPEN_TRANSFERS -> writer.isFull();
+            case RESTORE_UNCONFIRMED -> review.isOpen();
             case CANNOT_WRITE ->
                 reports(TrackingProblem.CANNOT_WRITE) && databaseTrouble().isEmpty();
             case RECOVERY_STUCK -> reports(TrackingProblem.RECOVERY_STUCK);

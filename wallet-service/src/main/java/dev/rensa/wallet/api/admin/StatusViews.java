@@ -68,7 +68,7 @@ public final class StatusViews {
     public record LostPeriodView(long lostFromMillis, long lostUntilMillis, String step) {
 
         static LostPeriodView of(LostPeriod lost) {
-            return new LostPeriodView(lost.fromMillis(), lost.untilMillis(), lost.advice() + ".");
+            return new LostPeriodView(lost.fromMillis(), lost.untilMillis(), lost.describe() + ". `rensa wallet review` shows what to check.");
         }
     }
 

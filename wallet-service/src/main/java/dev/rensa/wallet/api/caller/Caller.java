@@ -1,5 +1,7 @@
 package dev.rensa.wallet.api.caller;
 
+import io.quarkus.vertx.http.runtime.security.QuarkusHttpUser;
+import dev.rensa.wallet.access.KeyRing;
 import dev.rensa.service.origin.RequestOrigin;
 import dev.rensa.service.origin.SignInProxy;
 import dev.rensa.wallet.access.Actor;
@@ -88,6 +90,18 @@ public class Caller {
     public static WalletScope scopeOf(RoutingContext authenticated) {
         ApiKey key = authenticated.get(API_KEY);
         return key == null ? WalletScope.ALL : key.scope();
+    }
+
+    /**
+     * Whether a request is of an administrator whom no backup can bring back: one with the configured key, with a token, or
+     * on the machine of a wallet without keys.
+     */
+    public static boolean isAdministratorOfSettings(RoutingContext authenticated) {
+        ApiKey key = authenticated.get(API_KEY);
+        return key != null
+                ? key.id().equals(KeyRing.CONFIGURED)
+                : authenticated.user() instanceof QuarkusHttpUser user
+                        && user.getSecurityIdentity().hasRole(Role.ADMIN.code());
     }
 
     /** Empty for a token, and where no key is needed. */

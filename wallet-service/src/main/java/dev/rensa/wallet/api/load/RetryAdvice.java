@@ -8,7 +8,7 @@ import jakarta.ws.rs.core.HttpHeaders;
 import java.util.Set;
 import org.jboss.resteasy.reactive.server.ServerResponseFilter;
 
-/** Adds {@code Retry-After} to the answers of an overloaded wallet. */
+/** Adds {@code Retry-After} to the answers of a wallet that is overloaded or waits. */
 @Singleton
 class RetryAdvice {
 
@@ -20,6 +20,7 @@ class RetryAdvice {
             WalletProblem.BUSY.code(),
             WalletProblem.NO_ANSWER_IN_TIME.code(),
             WalletProblem.NO_NODE.code(),
+            WalletProblem.RESTORE_UNCONFIRMED.code(),
             WalletProblem.TOO_MANY_OPEN_TRANSFERS.code());
 
     @ServerResponseFilter

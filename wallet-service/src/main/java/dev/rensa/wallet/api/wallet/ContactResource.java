@@ -127,7 +127,8 @@ public class ContactResource {
         boolean written = audit.apply(
                 caller.actor(),
                 "contact-written",
-                label + ": " + presenter.address(key)
+                // The log outlives an erasure, so it has no names.
+                presenter.address(key)
                         + former.map(entry -> ", before " + presenter.address(entry.key()))
                                 .orElse(""),
                 () -> contacts.put(contact));
@@ -158,7 +159,9 @@ public class ContactResource {
     @APIResponse(responseCode = "404", description = "unknown-contact")
     @RecoveryNeeds({})
     public Response deleteNamedContact(@QueryParam("name") @NotNull @ContactName String name) {
-        if (!audit.apply(caller.actor(), "contact-removed", name, () -> contacts.remove(name))) {
+        String address =
+                contacts.find(name).map(entry -> presenter.address(entry.key())).orElse("");
+        if (!audit.apply(caller.actor(), "contact-removed", address, () -> contacts.remove(name))) {
             throw new ProblemException(WalletProblem.UNKNOWN_CONTACT, "no contact has this name");
         }
         return Response.noContent().build();

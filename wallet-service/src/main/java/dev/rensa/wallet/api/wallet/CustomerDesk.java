@@ -1,5 +1,6 @@
 package dev.rensa.wallet.api.wallet;
 
+import dev.rensa.wallet.key.WalletName;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.wallet.key.WalletId;
 import jakarta.ws.rs.core.Response;
@@ -12,6 +13,9 @@ public interface CustomerDesk {
 
     /** Revokes all cards of a wallet. It joins the caller's transaction. */
     void revokeCards(WalletId wallet);
+
+    /** Stores the lost customer with this reference, if the ledger knows one. */
+    boolean bringBack(WalletName name, String reference);
 
     /** Whether an enroller has created a wallet. */
     boolean isEnrolled(WalletId wallet);

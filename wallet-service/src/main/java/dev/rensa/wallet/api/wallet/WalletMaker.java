@@ -1,5 +1,7 @@
 package dev.rensa.wallet.api.wallet;
 
+import dev.rensa.wallet.seed.NewWallets;
+import dev.rensa.wallet.api.caller.Caller;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.mnemonic.Mnemonic;
 import dev.rensa.service.http.ProblemException;
@@ -26,11 +28,15 @@ final class WalletMaker {
     private static final int DEFAULT_WORDS = 12;
 
     private final Wallets wallets;
+    private final NewWallets fresh;
+    private final Caller caller;
     private final CustomerDesk customers;
     private final WalletPresenter presenter;
     private final KeyExport export;
 
-    WalletMaker(Wallets wallets, CustomerDesk customers, WalletPresenter presenter, KeyExport export) {
+    WalletMaker(Wallets wallets, NewWallets fresh, CustomerDesk customers, WalletPresenter presenter, KeyExport export, Caller caller) {
+        this.fresh = fresh;
+        this.caller = caller;
         this.export = export;
         this.customers = customers;
         this.wallets = wallets;
@@ -125,9 +131,14 @@ final class WalletMaker {
             }
         }
         int count = request.words() == null ? DEFAULT_WORDS : request.words();
-        Wallets.Created created = wallets.create(name, count, passphrase, scope);
-        try (Mnemonic mnemonic = created.mnemonic()) {
-            return presenter.wallet(created.wallet(), export.isAllowed() ? mnemonic.words() : null);
+        String reference = name.reference();
+        if (reference != null && customers.bringBack(name, reference)) {
+            throw new WalletExistsException();
+        }
+        NewWallets.Made made = fresh.create(name, count, passphrase, caller.actor());
+        try (Mnemonic mnemonic = made.words()) {
+            WalletViews.WalletView view = presenter.wallet(made.wallet(), export.isAllowed() ? mnemonic.words() : null);
+            return made.returned() ? view.asReturned() : view;
         }
     }
 

@@ -4,6 +4,7 @@ import static dev.rensa.wallet.transfer.recovery.RecoveryNeed.COMPLETE_HISTORY;
 import static dev.rensa.wallet.transfer.recovery.RecoveryNeed.NEXT_NONCE;
 import static dev.rensa.wallet.transfer.recovery.RecoveryNeed.REFUSAL;
 
+import dev.rensa.wallet.seed.NewWallets;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.service.http.ProblemException;
 import dev.rensa.service.node.NodeUnavailableException;
@@ -94,6 +95,7 @@ public class WalletResource {
             Caller caller,
             DistinctNames names,
             CustomerDesk customers,
+            NewWallets fresh,
             KeyExport export) {
         this.customers = customers;
         this.names = names;
@@ -104,7 +106,7 @@ public class WalletResource {
         this.accounts = accounts;
         this.holds = holds;
         this.presenter = presenter;
-        this.maker = new WalletMaker(wallets, customers, presenter, export);
+        this.maker = new WalletMaker(wallets, fresh, customers, presenter, export, caller);
         this.audit = audit;
         this.caller = caller;
     }
@@ -134,7 +136,6 @@ public class WalletResource {
             return customers.answer(body);
         }
         String actor = caller.actor();
-        boolean hasPast = body.mnemonic() != null || body.addresses() != null;
         return maker.answer(
                 body,
                 (wallet, write) -> audit.apply(
@@ -146,11 +147,9 @@ public class WalletResource {
                             if (body.mnemonic() != null) {
                                 received.requestAccountSearch(wallet.id());
                             }
-                            if (hasPast) {
-                                nodes.network()
+                                                            nodes.network()
                                         .map(Network::hash)
                                         .ifPresentOrElse(received::requestSearch, received::requestSearches);
-                            }
                         }));
     }
 
@@ -243,7 +242,7 @@ public class WalletResource {
     @Operation(
             summary = "Erases the label and the reference of a wallet, for example of a customer who leaves",
             description =
-                    "It also erases the labels of its accounts, and the contacts with its addresses. Balances, payments and cards stay. The reference can then be given to a new wallet.")
+                    "It also erases the labels of its accounts, and the contacts with its addresses. It revokes its cards. Balances and payments stay. The reference can then be given to a new wallet.")
     @APIResponseSchema(
             value = WalletViews.WalletView.class,
             responseCode = "200",

@@ -63,6 +63,11 @@ final class Enrolments implements CustomerDesk {
     }
 
     @Override
+    public boolean bringBack(WalletName name, String reference) {
+        return customers.bringBack(name, reference, caller.actor());
+    }
+
+    @Override
     public boolean isEnrolled(WalletId wallet) {
         return cards.isEnrolled(wallet);
     }

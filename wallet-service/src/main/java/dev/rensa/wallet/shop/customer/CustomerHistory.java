@@ -1,5 +1,6 @@
 package dev.rensa.wallet.shop.customer;
 
+import dev.rensa.wallet.node.UsedAccounts;
 import dev.rensa.protocol.address.Address;
 import dev.rensa.protocol.api.AccountView;
 import dev.rensa.protocol.block.Block;
@@ -89,7 +90,7 @@ public final class CustomerHistory {
         }
         boolean hasReceived = view.pendingBalance() > 0
                 || !forgotten.with(network.hash(), account).isEmpty()
-                || (chain.hasAssets() && chain.hasLots(address));
+                || new UsedAccounts(nodes).contains(account);
         return hasReceived ? Optional.of(new Past(network.hash(), account, List.of(), null)) : Optional.empty();
     }
 

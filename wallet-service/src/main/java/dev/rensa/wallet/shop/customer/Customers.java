@@ -1,5 +1,10 @@
 package dev.rensa.wallet.shop.customer;
 
+import java.util.stream.Stream;
+import java.util.function.IntFunction;
+import dev.rensa.wallet.seed.NewWallets;
+import dev.rensa.wallet.seed.Generations.Generation;
+import dev.rensa.wallet.seed.Generations;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.wallet.access.AuditLog;
 import dev.rensa.wallet.key.Wallet;
@@ -20,9 +25,13 @@ public final class Customers {
     private final Wallets wallets;
     private final CardStore cards;
     private final CustomerHistory history;
+    private final NewWallets others;
+    private final Generations generations;
     private final AuditLog audit;
 
-    public Customers(Wallets wallets, CardStore cards, CustomerHistory history, AuditLog audit) {
+    public Customers(Wallets wallets, CardStore cards, CustomerHistory history, NewWallets others, Generations generations, AuditLog audit) {
+        this.others = others;
+        this.generations = generations;
         this.wallets = wallets;
         this.cards = cards;
         this.history = history;
@@ -46,91 +55,67 @@ public final class Customers {
     public record Enrolled(Wallet wallet, boolean returned) {}
 
     /**
-     * Creates a customer. Without a reference nothing could find the wallet again, so its words are random.
+     * Creates a customer.
      *
-     * @throws WalletExistsException if a wallet has the reference. That may be a lost one of the other origin, which
-     *     this call has brought back
+     * @throws WalletExistsException if a wallet has the reference. That may be a lost one of another kind, which this call
+     *     has brought back
      */
     public Enrolled enrol(WalletName name, Origin origin, String actor) {
-        if (name.reference() == null) {
-            Wallets.Created created =
-                    wallets.create(name, WORDS, new char[0], (wallet, write) -> store(wallet, origin, actor, write));
-            created.mnemonic().close();
-            return new Enrolled(created.wallet(), false);
+        String reference = name.reference();
+        if (reference == null) {
+            NewWallets.Made made = others.numbered(name, WORDS, (wallet, write) -> store(wallet, origin, actor, write));
+            made.words().close();
+            return new Enrolled(made.wallet(), false);
         }
-        Owner own = lastOwner(name, origin, actor);
+        Generation own = lastOwner(name, reference, origin, actor);
+        Wallet wallet = own.derived().wallet();
         if (bringBack(own, origin, actor)) {
-            return new Enrolled(own.derived().wallet(), true);
+            return new Enrolled(wallet, true);
         }
         Origin other = origin == Origin.ENROLLER ? Origin.ADMINISTRATOR : Origin.ENROLLER;
-        if (bringBack(lastOwner(name, other, actor), other, actor)) {
+        if (bringBack(lastOwner(name, reference, other, actor), other, actor)
+                || others.bringBack(name, reference, actor)) {
             throw new WalletExistsException();
         }
-        store(own.derived().wallet(), origin, actor, () -> wallets.addDerived(own.derived(), false));
-        return new Enrolled(own.derived().wallet(), false);
+        store(wallet, origin, actor, () -> wallets.addDerived(own.derived(), false));
+        return new Enrolled(wallet, false);
+    }
+
+    /** Stores the lost customer with this reference, if the ledger knows one. */
+    public boolean bringBack(WalletName name, String reference, String actor) {
+        return generations.mayBeLost()
+                && Stream.of(Origin.values())
+                        .anyMatch(origin -> bringBack(lastOwner(name, reference, origin, actor), origin, actor));
     }
 
     /** The account that a reference gets. Nothing is stored. */
     public PublicKey keyOf(String reference, Origin origin) {
-        return firstUnerased(new WalletName(reference, reference), origin, 0)
+        return generations
+                .firstUnerased(keys(new WalletName(reference, reference), reference, origin))
                 .derived()
                 .key();
     }
 
-    /**
-     * A phone number can pass to another person. So a reference whose customer was erased gets the next keys, and never
-     * the former customer's points.
-     *
-     * @param number how many customers had the reference before
-     */
-    private record Generation(int number, Wallets.Derived derived) {}
-
-    /** The keys that a reference gets now, and what the ledger knows of them. */
-    private record Owner(Wallets.Derived derived, Optional<CustomerHistory.Past> past) {}
-
-    /** The paths must never change. */
-    private Generation firstUnerased(WalletName name, Origin origin, int from) {
-        for (int number = from; ; number++) {
-            String suffix = number == 0 ? "" : " " + number;
-            Wallets.Derived derived = wallets.derive(name, origin.name() + suffix + "\n" + name.reference());
-            if (!wallets.isErased(derived.wallet().id())) {
-                return new Generation(number, derived);
-            }
-        }
+    private IntFunction<Wallets.Derived> keys(WalletName name, String reference, Origin origin) {
+        return number -> wallets.derive(name, Generations.path(origin.name(), number, reference));
     }
 
-    /**
-     * Repeats the erasures that a restore has lost, as far as the ledger shows them.
-     *
-     * <p>Example: Aiko is erased, Ren enrols with her number and earns points, and a restore loses both wallets. The
-     * ledger knows generations 0 and 1. Only an erasure leads to generation 1, so the number is Ren's.
-     */
-    private Owner lastOwner(WalletName name, Origin origin, String actor) {
-        Generation current = firstUnerased(name, origin, 0);
-        Optional<CustomerHistory.Past> past = history.of(current.derived().key());
-        while (past.isPresent()) {
-            Generation next = firstUnerased(name, origin, current.number() + 1);
-            Optional<CustomerHistory.Past> nextPast = history.of(next.derived().key());
-            if (nextPast.isEmpty() && next.number() == current.number() + 1) {
-                break;
-            }
-            WalletId former = current.derived().wallet().id();
-            audit.apply(actor, "wallet-name-erased", "wallet " + former, () -> wallets.eraseName(former));
-            current = next;
-            past = nextPast;
-        }
-        return new Owner(current.derived(), past);
+    private Generation lastOwner(WalletName name, String reference, Origin origin, String actor) {
+        return generations.lastOwner(
+                keys(name, reference, origin),
+                derived -> history.of(derived.key()).isPresent(),
+                actor);
     }
 
-    private boolean bringBack(Owner owner, Origin origin, String actor) {
+    private boolean bringBack(Generation owner, Origin origin, String actor) {
         Wallets.Derived derived = owner.derived();
-        owner.past()
-                .ifPresent(found -> store(derived.wallet(), origin, actor, () -> {
-                    wallets.addDerived(derived, true);
-                    cards.markReturned(derived.wallet().id());
-                    history.record(found);
-                }));
-        return owner.past().isPresent();
+        Optional<CustomerHistory.Past> past = owner.isUsed() ? history.of(derived.key()) : Optional.empty();
+        past.ifPresent(found -> store(derived.wallet(), origin, actor, () -> {
+            wallets.addDerived(derived, true);
+            cards.markReturned(derived.wallet().id());
+            history.record(found);
+        }));
+        return past.isPresent();
     }
 
     private void store(Wallet wallet, Origin origin, String actor, Runnable write) {

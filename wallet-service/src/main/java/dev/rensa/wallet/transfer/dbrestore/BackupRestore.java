@@ -1,5 +1,6 @@
 package dev.rensa.wallet.transfer.dbrestore;
 
+import dev.rensa.wallet.transfer.recovery.RestoreReview;
 import dev.rensa.protocol.api.AccountView;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PublicKey;
@@ -30,13 +31,16 @@ public final class BackupRestore {
     private final TransferWriter writer;
     private final Tracker tracker;
     private final FollowUpCommands followUps;
+    private final RestoreReview review;
 
     public BackupRestore(
             TransferWriter writer,
             Tracker tracker,
             FollowUpCommands followUps,
             ForgottenStore store,
-            ChainStore chainStore) {
+            ChainStore chainStore,
+            RestoreReview review) {
+        this.review = review;
         this.store = store;
         this.chainStore = chainStore;
         this.followUps = followUps;
@@ -50,7 +54,14 @@ public final class BackupRestore {
      * @throws IOException as the work does
      */
     public <T> T replace(ExclusiveWork<T> work) throws IOException {
-        return tracker.between(() -> writer.exclusively(work));
+        return tracker.between(() -> writer.exclusively(() -> {
+            review.beginRestore();
+            try {
+                return work.run();
+            } finally {
+                review.endRestore();
+            }
+        }));
     }
 
     /** Senders of held transfers. */

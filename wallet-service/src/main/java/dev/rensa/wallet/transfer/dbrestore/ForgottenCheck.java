@@ -190,6 +190,11 @@ final class ForgottenCheck implements ForgottenPayments {
     }
 
     @Override
+    public boolean awaitsReview() {
+        return phase.review().isOpen();
+    }
+
+    @Override
     public String reasonForWaiting() {
         return phase.explanation();
     }

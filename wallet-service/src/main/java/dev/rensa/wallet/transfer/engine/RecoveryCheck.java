@@ -132,6 +132,13 @@ final class RecoveryCheck {
         if (lost.isMoving()) {
             waits.add(RecoveryWait.REPAYMENTS);
         }
+        if (!wasRead) {
+            // Another replica may have noticed a rollback in the blocks that it has stored.
+            phase.review().refresh();
+        }
+        if (generation.isRead && phase.state().generation() == generation.number) {
+            phase.review().noteCompared();
+        }
         refresh.run();
         phase.update(before, waits, order.debtors());
     }

@@ -1,5 +1,7 @@
 package dev.rensa.wallet.transfer.engine;
 
+import dev.rensa.wallet.transfer.recovery.RestoreReview;
+import dev.rensa.wallet.transfer.recovery.LossStore;
 import dev.rensa.service.progress.Progress;
 import dev.rensa.wallet.key.Wallets;
 import dev.rensa.wallet.node.Nodes;
@@ -63,6 +65,7 @@ public final class TransferEngine implements AutoCloseable {
             ReceivedStore received,
             PayoutStore payoutStore,
             LeaseStore leaseStore,
+            LossStore losses,
             Wallets wallets,
             Nodes nodes,
             RequestMatcher matcher,
@@ -72,7 +75,7 @@ public final class TransferEngine implements AutoCloseable {
             Clock clock,
             Progress progress) {
         Outbox outbox = new Outbox();
-        this.phase = new RecoveryPhase(leaseStore, settings.maxWait(), clock);
+        this.phase = new RecoveryPhase(leaseStore, new RestoreReview(losses), settings.maxWait(), clock);
         Signer signer = new Signer(wallets);
         DatabaseRecovery database = new DatabaseRecovery(
                 forgottenStore, chainStore, store, signer, matcher, phase, settings.background(), progress);
@@ -103,7 +106,7 @@ public final class TransferEngine implements AutoCloseable {
                 new RecoveryWiring(check, database, guard, store, chainStore, ledgerStore, writer, nodes, clock);
         this.tracker =
                 new Tracker(nodes, store, chainStore, received, writer, settings, outbox, phase, recovery, progress);
-        this.backupRestore = new BackupRestore(writer, tracker, followUps, forgottenStore, chainStore);
+        this.backupRestore = new BackupRestore(writer, tracker, followUps, forgottenStore, chainStore, phase.review());
         this.adoption = new LedgerAdoption(tracker, writer, nodes, chainStore, ledgerStore);
     }
 
@@ -153,6 +156,12 @@ public final class TransferEngine implements AutoCloseable {
     @Singleton
     public RecoveryPhase phase() {
         return phase;
+    }
+
+    @Produces
+    @Singleton
+    public RestoreReview review() {
+        return phase.review();
     }
 
     @Produces

@@ -24,6 +24,7 @@ public final class RecoveryPhase {
     private static final Logger LOG = Logger.getLogger(RecoveryPhase.class);
 
     private final LeaseStore leases;
+    private final RestoreReview review;
     private final Duration maxWait;
     private final Clock clock;
     private volatile State state;
@@ -48,7 +49,8 @@ public final class RecoveryPhase {
      *
      * @param maxWait how long a request waits for the phase
      */
-    public RecoveryPhase(LeaseStore leases, Duration maxWait, Clock clock) {
+    public RecoveryPhase(LeaseStore leases, RestoreReview review, Duration maxWait, Clock clock) {
+        this.review = review;
         this.leases = leases;
         this.maxWait = maxWait;
         this.clock = clock;
@@ -57,6 +59,11 @@ public final class RecoveryPhase {
 
     public State state() {
         return state;
+    }
+
+    /** The part of a recovery that needs a person. It can outlast the phase. */
+    public RestoreReview review() {
+        return review;
     }
 
     /** Begins again, because the database may have gone back. */

@@ -1,7 +1,9 @@
 package dev.rensa.wallet.transfer.tracking;
 
-import dev.rensa.protocol.address.Address;
-import dev.rensa.protocol.api.AccountView;
+import java.util.Set;
+import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.wallet.node.UsedAccounts;
+import dev.rensa.wallet.key.Wallet;
 import dev.rensa.service.progress.Dependency;
 import dev.rensa.service.progress.Progress;
 import dev.rensa.service.progress.Task;
@@ -18,7 +20,7 @@ import java.util.Optional;
 import org.jboss.logging.Logger;
 
 /**
- * Adds the accounts of imported words that the chain knows, and all before them. It asks for every account that a wallet
+ * Adds the accounts of imported or lost wallets that the chain knows, and all before them. It asks for every account that a wallet
  * can have. A gap limit would miss the accounts of a shop that handed out many addresses of which few were paid. Not
  * thread-safe.
  */
@@ -48,7 +50,7 @@ public final class AccountSearch {
                 if (network.isPresent()
                         && chain.isPresent()
                         && chain.get().status().ready()) {
-                    search(wallet, network.get(), chain.get());
+                    search(wallet, network.get());
                 } else {
                     task.waitsFor(Dependency.NODES, "no ready node can be asked for the accounts of imported words");
                 }
@@ -56,22 +58,18 @@ public final class AccountSearch {
         });
     }
 
-    private void search(WalletId wallet, Network network, CanonicalChain chain) {
-        List<Account> possible = wallets.possibleAccounts(wallet);
-        boolean hasAssets = chain.hasAssets();
-        int count = 1;
-        for (Account account : possible.subList(1, possible.size())) {
-            String address = new Address(network.addressPrefix(), account.key()).toString();
-            AccountView view = chain.account(address);
-            if (view.balance() > 0
-                    || view.pendingBalance() > 0
-                    || view.pendingNextNonce() > 0
-                    || (hasAssets && chain.hasLots(address))) {
-                count = account.index() + 1;
-                wallets.addAll(possible.subList(0, count));
-            }
-        }
+    private void search(WalletId wallet, Network network) {
+        List<Account> possible = wallets.possibleAccounts(wallet, Wallet.MAX_ACCOUNTS);
+        Set<PublicKey> used = new UsedAccounts(nodes)
+                .among(possible.stream().skip(1).map(Account::key).toList());
+        int count = 1
+                + possible.stream()
+                        .filter(account -> used.contains(account.key()))
+                        .mapToInt(Account::index)
+                        .max()
+                        .orElse(0);
         if (count > 1) {
+            wallets.addAll(possible.subList(0, count));
             LOG.infof("the words of wallet %s have %s accounts", wallet, count);
             store.requestSearch(network.hash());
         }

@@ -1,5 +1,6 @@
 package dev.rensa.wallet.transfer.tracking;
 
+import dev.rensa.wallet.transfer.recovery.RecoveryPhase;
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.genesis.DevelopmentGenesis;
@@ -43,6 +44,7 @@ public final class FollowedChain {
     private final ChainStore chainStore;
     private final TransferWriter writer;
     private final IncomeReader incomes;
+    private final RecoveryPhase phase;
     private final int confirmations;
     private final NavigableMap<Long, BlockHash> followed = new ConcurrentSkipListMap<>();
     private BigInteger bestWork = BigInteger.ZERO;
@@ -59,7 +61,9 @@ public final class FollowedChain {
             ChainStore chainStore,
             TransferWriter writer,
             IncomeReader incomes,
+            RecoveryPhase phase,
             int confirmations) {
+        this.phase = phase;
         this.network = network;
         this.store = store;
         this.chainStore = chainStore;
@@ -122,6 +126,7 @@ public final class FollowedChain {
         Optional<List<Transaction>> notOpenHere = notOpenHere(bodies);
         // A transfer is stored before its transaction is sent, so these answers stay true until the commit.
         Optional<List<Transaction>> forgotten = notOpenHere.map(each -> chainStore.unrecorded(network, each));
+        phase.review().noteBlocks(phase.state(), bodies, forgotten.orElse(List.of()));
         RequestIds income = new RequestIds(network, bodies, payments, notOpenHere.orElse(List.of()), chainStore);
         boolean isApplied = writer.call(network, state -> {
             if (reloadAfterTakeover(state) || (state.leases().holdsChain() && forgotten.isEmpty())) {

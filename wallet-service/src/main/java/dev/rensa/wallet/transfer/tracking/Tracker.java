@@ -333,7 +333,7 @@ public final class Tracker {
             IncomeReader incomes =
                     new IncomeReader(network.hash(), network::subsidyAt, assets::definition, received, monitor::alive);
             FollowedChain recorded =
-                    new FollowedChain(network.hash(), store, chainStore, writer, incomes, confirmations);
+                    new FollowedChain(network.hash(), store, chainStore, writer, incomes, phase, confirmations);
             ForkFinder forks = new ForkFinder(network.hash(), chainStore);
             TrackerRecovery.Parts parts = recovery.partsFor(network, recorded, forks, assets, monitor);
             NonceHistory history = parts.nonceHistory();

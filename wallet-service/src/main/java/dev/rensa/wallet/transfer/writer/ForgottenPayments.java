@@ -68,6 +68,9 @@ public interface ForgottenPayments {
     /** Whether a transfer must wait for its nonce, because the wallet still compares its database with the ledger. */
     boolean mustWait(Transfer transfer);
 
+    /** Whether no payment may be signed, because a key or a card that has ordered it may have been revoked. */
+    boolean awaitsReview();
+
     /** The sentence that a waiting transfer shows. */
     String reasonForWaiting();
 

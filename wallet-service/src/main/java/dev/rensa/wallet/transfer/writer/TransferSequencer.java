@@ -1,5 +1,6 @@
 package dev.rensa.wallet.transfer.writer;
 
+import dev.rensa.wallet.transfer.recovery.RestoreReview;
 import dev.rensa.protocol.api.Problem;
 import dev.rensa.protocol.money.Amount;
 import dev.rensa.protocol.transaction.Transaction;
@@ -65,6 +66,10 @@ public final class TransferSequencer {
                 .toList();
         List<Transfer> reserved = new ArrayList<>();
         for (Transfer transfer : verdicts.signable(ready)) {
+            if (awaitsReview(transfer)) {
+                journal.hold(transfer, RestoreReview.WAITING);
+                continue;
+            }
             if (!transfer.isGapFiller() && forgottenPayments.mustWait(transfer)) {
                 journal.hold(transfer, forgottenPayments.reasonForWaiting());
                 continue;
@@ -87,6 +92,10 @@ public final class TransferSequencer {
         return signAndCommit(reserved);
     }
 
+    private boolean awaitsReview(Transfer transfer) {
+        return !transfer.isGapFiller() && forgottenPayments.awaitsReview();
+    }
+
     /** A filler pays nobody, so it may take a free nonce also while others are unexplained. */
     private boolean canAssignNonce(Transfer transfer) {
         AccountQueue queue = journal.open().queue(transfer.sender());
@@ -94,7 +103,8 @@ public final class TransferSequencer {
     }
 
     /** Signs transfers that have their nonce; the bytes are durable when this returns. */
-    public List<Transfer> signAndCommit(List<Transfer> reserved) {
+    public List<Transfer> signAndCommit(List<Transfer> withNonces) {
+        List<Transfer> reserved = withNonces.stream().filter(each -> !awaitsReview(each)).toList();
         List<Transfer> signed = new ArrayList<>(reserved.size());
         long now = journal.now();
         Map<TransferId, Transaction> ready = signer.signAll(reserved, each -> orderAt(each, now));

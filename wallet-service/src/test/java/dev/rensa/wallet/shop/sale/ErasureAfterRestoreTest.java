@@ -1,7 +1,9 @@
 package dev.rensa.wallet.shop.sale;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.rensa.wallet.key.WalletExistsException;
 import dev.rensa.protocol.asset.Day;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.transaction.AssetOperation;
@@ -32,7 +34,7 @@ class ErasureAfterRestoreTest {
 
     @Test
     void shouldGiveANewCustomerAnEmptyWalletWhenTheErasureOfALostWalletIsRepeated() {
-        TestDatabase snapshot = snapshotBeforeTheEnrolment();
+        TestDatabase snapshot = cafe.snapshot();
         Wallet former = enrolWithPoints();
         cafe.shop.wallet.wallets().eraseName(former.id());
         restore(snapshot);
@@ -46,7 +48,7 @@ class ErasureAfterRestoreTest {
 
     @Test
     void shouldBringBackTheLastOwnerOfAReferenceThatTheLedgerKnows() {
-        TestDatabase snapshot = snapshotBeforeTheEnrolment();
+        TestDatabase snapshot = cafe.snapshot();
         Wallet first = enrolWithPoints();
         cafe.shop.wallet.wallets().eraseName(first.id());
         Wallet second = enrolWithPoints();
@@ -61,10 +63,16 @@ class ErasureAfterRestoreTest {
         assertThat(keyOf(enrol().wallet())).isNotIn(keyOf(first), keyOf(second), keyOf(last));
     }
 
-    /** The first enrolment creates the seed, which the backup must have. */
-    private TestDatabase snapshotBeforeTheEnrolment() {
-        cafe.shop.customers.enrol(new WalletName("First", "09012345678"), Customers.Origin.ENROLLER, "key:desk");
-        return cafe.snapshot();
+    @Test
+    void shouldGiveAnEnrollerNoReferenceThatALostWalletHas() {
+        TestDatabase snapshot = cafe.snapshot();
+        Wallet shop = cafe.shop.wallet.createWallet("Shop", "08011112222");
+        cafe.shop.carryOut(cafe.issuer, new AssetOperation.Issue(cafe.points.id(), keyOf(shop), Day.NEVER, 5, ""));
+        cafe.sell("lost", 1, 0);
+        restore(snapshot);
+
+        assertThatThrownBy(this::enrol).isInstanceOf(WalletExistsException.class);
+        assertThat(cafe.shop.wallet.wallets().find(shop.id())).isPresent();
     }
 
     private void restore(TestDatabase snapshot) {

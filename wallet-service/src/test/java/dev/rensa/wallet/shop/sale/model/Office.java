@@ -1,5 +1,6 @@
 package dev.rensa.wallet.shop.sale.model;
 
+import dev.rensa.wallet.key.TestWallets;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.mnemonic.Mnemonic;
 import dev.rensa.protocol.transaction.AssetOperation;
@@ -43,7 +44,7 @@ final class Office {
 
     /** Funds a new wallet, which pays from now on. Returns its recovery words. */
     Mnemonic openWallet() {
-        Wallets.Created created = town.service.createWallet(town.nextName("company"));
+        TestWallets.Created created = town.service.createWallet(town.nextName("company"));
         company = created.wallet().accounts().getFirst().key();
         pay(bank, Payment.Kind.COINS, List.of(new Payment.Line(company, 10_000_000)));
         pay(town.issuer.key(), Payment.Kind.ISSUED_POINTS, List.of(new Payment.Line(company, 20_000)));

@@ -1,5 +1,6 @@
 package dev.rensa.wallet.shop.sale.model;
 
+import dev.rensa.protocol.mnemonic.Mnemonic;
 import dev.rensa.wallet.fixture.WalletBench;
 import dev.rensa.wallet.key.MasterSecret;
 import dev.rensa.wallet.key.TestWallets;
@@ -51,8 +52,7 @@ final class SeededKeys {
         }
     }
 
-    Wallets.Created createWallet(WalletBench bench, String label) {
-        return TestWallets.create(
-                new Wallets(new JdbcWalletStore(bench.database()), bench.vault(), random, Clock.systemUTC()), label);
+    TestWallets.Created createWallet(WalletBench bench, String label) {
+        return TestWallets.create(bench.wallets(), label, Mnemonic.generate(random, 12), "");
     }
 }

@@ -1,5 +1,6 @@
 package dev.rensa.wallet.shop.sale.model;
 
+import dev.rensa.wallet.key.TestWallets;
 import dev.rensa.protocol.asset.AssetDefinition;
 import dev.rensa.protocol.asset.Day;
 import dev.rensa.protocol.transaction.AssetOperation;
@@ -145,7 +146,7 @@ final class ShopService implements AutoCloseable {
         return orders.order(from, operations, "", key, "local").transfer();
     }
 
-    Wallets.Created createWallet(String label) {
+    TestWallets.Created createWallet(String label) {
         return keys.createWallet(shop.wallet, label);
     }
 

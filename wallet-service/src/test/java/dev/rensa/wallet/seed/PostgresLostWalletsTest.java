@@ -1,0 +1,15 @@
+package dev.rensa.wallet.seed;
+
+import org.junit.jupiter.api.Tag;
+import dev.rensa.wallet.fixture.TestDatabase;
+import java.nio.file.Path;
+
+@Tag("postgres")
+@Tag("long")
+class PostgresLostWalletsTest extends LostWalletsTest {
+
+    @Override
+    TestDatabase into(Path home) {
+        return TestDatabase.postgresql();
+    }
+}

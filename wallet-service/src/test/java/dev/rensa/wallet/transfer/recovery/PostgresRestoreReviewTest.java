@@ -1,0 +1,15 @@
+package dev.rensa.wallet.transfer.recovery;
+
+import org.junit.jupiter.api.Tag;
+import dev.rensa.wallet.fixture.TestDatabase;
+import java.nio.file.Path;
+
+@Tag("postgres")
+@Tag("long")
+class PostgresRestoreReviewTest extends RestoreReviewTest {
+
+    @Override
+    TestDatabase database(Path home) {
+        return TestDatabase.postgresql();
+    }
+}
