@@ -41,7 +41,7 @@ class IssuerTasksTest {
     private static final String PREVIEW = "POST /wallets/c/previews/payouts";
     private static final String TRIAL = "POST /wallets/c/trials/payouts";
     private static final String PAYOUTS = "POST /wallets/c/payouts";
-    private static final String REUSED = "{'code':'idempotency-key-reused'}";
+    private static final String REUSED = "{'code':'idempotency-key-reused','outcome':'key-used'}";
 
     @TempDir
     Path folder;

@@ -1,11 +1,11 @@
 package dev.rensa.cli.command;
 
 import dev.rensa.cli.session.WalletSession;
-import dev.rensa.cli.terminal.Terminal;
 import dev.rensa.cli.terminal.Display;
+import dev.rensa.cli.terminal.Terminal;
 import dev.rensa.cli.terminal.TextTable;
-import dev.rensa.client.json.JsonObject;
 import dev.rensa.client.RestoreDesk;
+import dev.rensa.client.json.JsonObject;
 import dev.rensa.client.view.RestoreReview;
 import java.time.ZoneId;
 import org.jspecify.annotations.Nullable;
@@ -57,7 +57,10 @@ final class WalletReview {
                 .row("policies", counts.number("policies"), "set them on the wallet's page")
                 .row("webhooks", counts.number("webhooks"), "remove them on the wallet's page")
                 .row("erasures", counts.number("erasedWallets"), "wallet erase ID --again")
-                .row("unsigned payments", counts.number("waitingTransfers"), "history --open; cancel those of revoked keys"));
+                .row(
+                        "unsigned payments",
+                        counts.number("waitingTransfers"),
+                        "history --open; cancel those of revoked keys"));
         if (!review.keys().isEmpty()) {
             TextTable keys = new TextTable().row("KEY", "ROLE", "ID");
             review.keys().forEach(key -> keys.row(key.name(), key.role(), key.id()));

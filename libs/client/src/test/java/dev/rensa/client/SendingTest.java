@@ -284,7 +284,7 @@ class SendingTest {
             assertThat(e.detail()).isEqualTo("because");
             assertThat(e.operation()).hasValue(1);
         });
-        assertThatThrownBy(order::sendAndWait).isInstanceOfSatisfying(RefusalException.class, e -> {
+        assertThatThrownBy(order(rensa)::sendAndWait).isInstanceOfSatisfying(RefusalException.class, e -> {
             assertThat(e.reason()).isEqualTo(RefusalReason.OTHER);
             assertThat(e.code()).isEqualTo("code-of-tomorrow");
         });

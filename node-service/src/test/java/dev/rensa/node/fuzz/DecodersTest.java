@@ -38,6 +38,7 @@ class DecodersTest {
             entry("Hello", FuzzTarget.HELLO),
             entry("HttpBackupSource", FuzzTarget.BACKUP_FILE),
             entry("JoinText", FuzzTarget.JOIN_TEXT),
+            entry("JointRequests", FuzzTarget.TRANSACTION),
             entry("MessageCodec", FuzzTarget.MESSAGE),
             entry("OldHeaderPages", FuzzTarget.STATE_FILE),
             entry("QuorumMessage", FuzzTarget.CONSENSUS),

@@ -1,17 +1,17 @@
 package dev.rensa.wallet.api;
 
-import dev.rensa.service.http.Routes;
 import dev.rensa.service.http.ProblemException;
-import org.jboss.resteasy.reactive.server.SimpleResourceInfo;
-import org.jboss.resteasy.reactive.server.ServerRequestFilter;
-import io.vertx.ext.web.RoutingContext;
+import dev.rensa.service.http.Routes;
 import dev.rensa.wallet.api.caller.Caller;
 import dev.rensa.wallet.problem.WalletProblem;
 import dev.rensa.wallet.transfer.recovery.RestoreReview;
+import io.vertx.ext.web.RoutingContext;
 import jakarta.inject.Provider;
 import jakarta.inject.Singleton;
 import jakarta.ws.rs.Priorities;
 import java.util.Set;
+import org.jboss.resteasy.reactive.server.ServerRequestFilter;
+import org.jboss.resteasy.reactive.server.SimpleResourceInfo;
 
 /** Admits only the administrators of the settings while a {@link RestoreReview} is open. */
 @Singleton
@@ -36,7 +36,8 @@ class ReviewGuard {
                 && !Caller.isAdministratorOfSettings(context)) {
             throw new ProblemException(
                     WalletProblem.RESTORE_UNCONFIRMED,
-                    RestoreReview.WAITING + ". That needs the key of rensa.wallet.access.admin-key, or an administrator's"
+                    RestoreReview.WAITING
+                            + ". That needs the key of rensa.wallet.access.admin-key, or an administrator's"
                             + " token. An earlier attempt may have been paid: repeat this request later, unchanged");
         }
     }

@@ -1,7 +1,5 @@
 package dev.rensa.wallet.api;
 
-import jakarta.inject.Provider;
-import dev.rensa.wallet.backup.TemporarySpace;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.cfg.CoercionAction;
@@ -20,6 +18,7 @@ import dev.rensa.service.http.StrictJson;
 import dev.rensa.service.node.NodeUnavailableException;
 import dev.rensa.wallet.api.common.PlainText;
 import dev.rensa.wallet.backup.BackupException;
+import dev.rensa.wallet.backup.TemporarySpace;
 import dev.rensa.wallet.key.TooManyGuessesException;
 import dev.rensa.wallet.key.VaultException;
 import dev.rensa.wallet.key.VaultLockedException;
@@ -32,6 +31,7 @@ import dev.rensa.wallet.transfer.TransferRefusedException;
 import dev.rensa.wallet.transfer.writer.WriterTimeoutException;
 import io.quarkus.vertx.http.HttpServerStart;
 import jakarta.enterprise.event.ObservesAsync;
+import jakarta.inject.Provider;
 import jakarta.inject.Singleton;
 import jakarta.ws.rs.WebApplicationException;
 import jakarta.ws.rs.core.HttpHeaders;
@@ -53,6 +53,9 @@ class WalletHttp implements HttpRules {
 
     /** Some four million transfers. A backup is read from disk, and only once the caller is known. */
     private static final Limit BACKUP = new Limit(4L * 1024 * 1024 * 1024, "the limit for a backup");
+
+    /** Links to a page collect all kinds of parameters, such as those of a messenger. */
+    private static final Set<String> PAGES = Set.of("/", "/till", "/card");
 
     private static final QueryRules QUERIES = new QueryRules(
             false, (_, value) -> value.isBlank(), HttpProblem.MALFORMED_REQUEST, HttpProblem.MALFORMED_REQUEST);
@@ -95,7 +98,7 @@ class WalletHttp implements HttpRules {
 
     @Override
     public boolean isApi(String path) {
-        return !path.equals("/");
+        return !PAGES.contains(path);
     }
 
     @Override

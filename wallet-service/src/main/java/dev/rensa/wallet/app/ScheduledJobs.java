@@ -1,8 +1,5 @@
 package dev.rensa.wallet.app;
 
-import dev.rensa.wallet.seed.LostWallets;
-import dev.rensa.wallet.transfer.recovery.RestoreReview;
-import dev.rensa.wallet.policy.PolicyStore;
 import dev.rensa.service.node.NodePool;
 import dev.rensa.service.progress.Progress;
 import dev.rensa.service.progress.Task;
@@ -10,13 +7,15 @@ import dev.rensa.wallet.access.KeyRing;
 import dev.rensa.wallet.books.Bookkeeper;
 import dev.rensa.wallet.key.Vault;
 import dev.rensa.wallet.key.WalletStore;
-import dev.rensa.wallet.node.Network;
 import dev.rensa.wallet.node.Node;
 import dev.rensa.wallet.node.Nodes;
 import dev.rensa.wallet.payment.ChangeForwarder;
 import dev.rensa.wallet.payment.LateHolds;
+import dev.rensa.wallet.policy.PolicyStore;
+import dev.rensa.wallet.seed.LostWallets;
 import dev.rensa.wallet.shop.store.ShopBacklog;
 import dev.rensa.wallet.store.DueTimes;
+import dev.rensa.wallet.transfer.recovery.RestoreReview;
 import dev.rensa.wallet.transfer.tracking.AccountSearch;
 import dev.rensa.wallet.transfer.tracking.BlockListener;
 import dev.rensa.wallet.transfer.tracking.Tracker;
@@ -182,7 +181,9 @@ class ScheduledJobs {
     void watchDueRows() {
         progress.task("due-rows").run(() -> {
             dueTimes.followClock();
-            nodes.network().map(Network::hash).ifPresent(backlog::report);
+            nodes.network()
+                    .ifPresent(network ->
+                            backlog.report(network.hash(), !nodes.usable().isEmpty()));
         });
     }
 

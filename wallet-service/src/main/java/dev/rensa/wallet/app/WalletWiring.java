@@ -1,8 +1,5 @@
 package dev.rensa.wallet.app;
 
-import io.quarkus.runtime.configuration.MemorySize;
-import java.nio.file.Path;
-import dev.rensa.wallet.backup.TemporarySpace;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.service.database.DataDirectory;
 import dev.rensa.service.database.PatientMigration;
@@ -19,6 +16,7 @@ import dev.rensa.service.proof.WorkRule;
 import dev.rensa.wallet.access.AuditLog;
 import dev.rensa.wallet.api.common.Presenter;
 import dev.rensa.wallet.backup.Backups;
+import dev.rensa.wallet.backup.TemporarySpace;
 import dev.rensa.wallet.key.Vault;
 import dev.rensa.wallet.key.VaultStore;
 import dev.rensa.wallet.node.HttpNode;
@@ -39,6 +37,7 @@ import dev.rensa.wallet.transfer.writer.TransferWriter;
 import io.agroal.api.AgroalDataSource;
 import io.quarkus.agroal.DataSource;
 import io.quarkus.flyway.FlywayDataSource;
+import io.quarkus.runtime.configuration.MemorySize;
 import jakarta.enterprise.inject.Instance;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Singleton;
@@ -46,6 +45,7 @@ import java.net.InetAddress;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.Duration;
@@ -158,8 +158,7 @@ class WalletWiring {
             String copy = config.postgresql().enabled()
                     ? "save the database with pg_dump"
                     : "copy the folder " + config.dataDir().toAbsolutePath();
-            throw new IllegalStateException(
-                    EarlierDatabase.backupAdvice(copy));
+            throw new IllegalStateException(EarlierDatabase.backupAdvice(copy));
         }
         return new WalletDatabase(schema.getConfiguration().getDataSource());
     }

@@ -119,7 +119,8 @@ public final class BackupSeries {
     }
 
     /** After a disaster, the schedule would otherwise replace the good backups with those of a new, empty wallet. */
-    private void requireSuccessor(String name, Register register, Backups backups, String passphrase) throws IOException {
+    private void requireSuccessor(String name, Register register, Backups backups, String passphrase)
+            throws IOException {
         String newest = newest().map(file -> file.getFileName().toString()).orElse(null);
         if (newest == null) {
             return;

@@ -1,6 +1,5 @@
 package dev.rensa.wallet.backup;
 
-
 /** Counts what an administrator checks after a loss of data. */
 public interface Inventory {
 

@@ -1,10 +1,10 @@
 package dev.rensa.wallet.key;
 
-import java.security.MessageDigest;
 import dev.rensa.protocol.mnemonic.InvalidMnemonicException;
 import dev.rensa.protocol.mnemonic.Mnemonic;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
+import java.security.MessageDigest;
 import java.util.Arrays;
 import java.util.UUID;
 import javax.crypto.KDF;

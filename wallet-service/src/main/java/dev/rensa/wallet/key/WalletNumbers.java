@@ -26,7 +26,11 @@ import org.jspecify.annotations.Nullable;
  * @param accountsAfter the last wallet whose further accounts were looked for; empty before the first, and null after all
  */
 public record WalletNumbers(
-        long last, @Nullable Long nextSearched, long highestLost, int gap, @Nullable String accountsAfter) {
+        long last,
+        @Nullable Long nextSearched,
+        long highestLost,
+        int gap,
+        @Nullable String accountsAfter) {
 
     /** It is well above the reserve, so that a search from an older backup gets past later restores. */
     public static final int GAP = 1_500;
@@ -51,7 +55,8 @@ public record WalletNumbers(
     public WalletNumbers next(long nowMillis) {
         return isBlocked()
                 ? this
-                : new WalletNumbers(Math.max(last + 1, minute(nowMillis)), nextSearched, highestLost, gap, accountsAfter);
+                : new WalletNumbers(
+                        Math.max(last + 1, minute(nowMillis)), nextSearched, highestLost, gap, accountsAfter);
     }
 
     /** Starts the search. It begins below {@link #last}, because a number is given before its wallet is stored. */

@@ -380,4 +380,8 @@ public final class Wallets {
     public interface WriteScope {
         void write(Wallet wallet, Runnable store);
     }
+
+    public boolean isLocked() {
+        return vault.isLocked();
+    }
 }

@@ -143,6 +143,11 @@ public final class HttpNode extends RestNode implements Node {
     }
 
     @Override
+    public MempoolPage mempool(@Nullable String after) {
+        return calls.require(() -> api.mempool("arrival", null, null, after, MAX_BATCH));
+    }
+
+    @Override
     public BatchView submit(List<Transaction> transactions) {
         ByteWriter packed =
                 new ByteWriter(transactions.stream().mapToInt(Transaction::size).sum());

@@ -43,6 +43,9 @@ public interface Node extends RemoteNode, RemoteAssets {
      */
     MempoolPage pending(@Nullable String after);
 
+    /** The same for all transactions of the mempool, also those that cannot be mined yet. The oldest come first. */
+    MempoolPage mempool(@Nullable String after);
+
     /** Whether it says that it is connected to a quorum of validators. One of them has every final block. */
     default boolean hearsQuorum() {
         return false;

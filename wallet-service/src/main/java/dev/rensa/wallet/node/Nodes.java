@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
@@ -243,6 +244,21 @@ public final class Nodes {
 
     public boolean isOwn(String url) {
         return own().anyMatch(each -> each.url().equals(url));
+    }
+
+    /** The own nodes, whether they answer or not. */
+    public List<OwnNode> ownNodes() {
+        Set<String> urls = own().map(NodeHealth::url).collect(Collectors.toSet());
+        return source.get().stream()
+                .filter(node -> urls.contains(node.url()))
+                .map(node ->
+                        new OwnNode(node, healthOf(node), ownNodes.includesDns() && !ownNodes.isListed(node.url())))
+                .toList();
+    }
+
+    /** Whether there may be own nodes that the wallet has no address of, because DNS does not list them now. */
+    public boolean findsOwnNodesByDns() {
+        return ownNodes.includesDns();
     }
 
     private Stream<NodeHealth> own() {

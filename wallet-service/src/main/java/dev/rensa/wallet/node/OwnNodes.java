@@ -65,6 +65,15 @@ public final class OwnNodes {
         return url.replaceFirst("/$", "");
     }
 
+    /** Whether all nodes that DNS lists are own nodes. */
+    boolean includesDns() {
+        return hasDns;
+    }
+
+    boolean isListed(String url) {
+        return listed.contains(url);
+    }
+
     /** Takes all nodes of the network, in the order of the settings. */
     Stream<NodeHealth> among(Stream<NodeHealth> nodes) {
         if (named.isEmpty() && !hasDns) {

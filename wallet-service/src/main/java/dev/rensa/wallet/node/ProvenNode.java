@@ -109,6 +109,11 @@ public final class ProvenNode extends ProvenReads implements Node {
     }
 
     @Override
+    public MempoolPage mempool(@Nullable String after) {
+        return node.mempool(after);
+    }
+
+    @Override
     public MempoolPage pending(@Nullable String after) {
         return node.pending(after);
     }

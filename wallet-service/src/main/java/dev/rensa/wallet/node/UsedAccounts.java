@@ -1,9 +1,9 @@
 package dev.rensa.wallet.node;
 
-import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.address.Address;
 import dev.rensa.protocol.api.AccountView;
 import dev.rensa.protocol.block.RulesVersion;
+import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.service.node.NodeRefusalException;
 import dev.rensa.service.node.NodeUnavailableException;
 import jakarta.inject.Singleton;
@@ -47,7 +47,8 @@ public final class UsedAccounts {
                 .gather(Gatherers.mapConcurrent(MAX_AT_ONCE, account -> {
                     String address = new Address(prefix, account).toString();
                     boolean isUsed = ask(node -> isUsed(node.account(address))
-                            || (hasAssets && !node.lots(address, null, null, 1).lots().isEmpty())
+                            || (hasAssets
+                                    && !node.lots(address, null, null, 1).lots().isEmpty())
                             || (hasHolds && isPayee(node, address)));
                     return Optional.of(account).filter(_ -> isUsed);
                 }))

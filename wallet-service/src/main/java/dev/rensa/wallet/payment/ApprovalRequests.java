@@ -80,6 +80,15 @@ final class ApprovalRequests {
                 : Optional.of(findEarlier(request).orElseThrow(ApprovalRequests::tooMany));
     }
 
+    /** Records that the ledger has not paid a refused request, so that clients need not doubt the refusal. */
+    Approval markUnpaid(Approval refused) {
+        if (!refused.restored()) {
+            return refused;
+        }
+        approvals.markUnpaid(refused.id());
+        return approvals.find(refused.id()).orElseThrow();
+    }
+
     private static ProblemException tooMany() {
         return new ProblemException(
                 WalletProblem.TOO_MANY_APPROVALS,

@@ -50,11 +50,17 @@ public final class PayoutSubmitter {
         String key = request.idempotencyKey();
         boolean skipsPolicy =
                 rules.policy(wallet.value()).isEmpty() || payouts.isRepeated(request.network(), wallet, key);
-        String name =
-                SpendingRules.name("payout", request.network().toHex(), wallet.value(), key, request.requestHash());
+        String name = SpendingRules.nameOfPayout(request.network(), wallet.value(), key, request.requestHash());
         List<String> counted = new ArrayList<>();
         if (!skipsPolicy) {
-            judge(payout, lines -> counted.addAll(rules.passAll(wallet.value(), lines, name)));
+            if (rules.policy(wallet.value()).filter(Policy::hasDailyLimit).isPresent()) {
+                paidRequests.requireCounted(request.network(), request.from().key(), payout.sender());
+            }
+            // Recognised lines are subtracted from the amount of the whole payout, so the rest needs another name.
+            judge(
+                    payout,
+                    lines -> counted.addAll(rules.passAll(wallet.value(), lines, name)),
+                    rest -> counted.addAll(rules.passAll(wallet.value(), rest, SpendingRules.name(name, "unpaid"))));
         }
         Payouts.Accepted accepted =
                 DailyLimit.awaitOrRelease(rules, counted, () -> payouts.accept(request, payout.sender()));
@@ -70,19 +76,20 @@ public final class PayoutSubmitter {
         PayoutRequest request = payout.request();
         WalletId wallet = request.from().wallet();
         if (!payouts.isRepeated(request.network(), wallet, request.idempotencyKey())) {
-            judge(payout, lines -> rules.requireRoom(wallet.value(), lines));
+            Consumer<List<Spending>> room = lines -> rules.requireRoom(wallet.value(), lines);
+            judge(payout, room, room);
         }
         return WriterReplies.await(payouts.check(request, payout.sender()));
     }
 
     /** Paid lines have passed the policy before the database lost them, so they cause no refusal. */
-    private void judge(PreparedPayout payout, Consumer<List<Spending>> limits) {
+    private void judge(PreparedPayout payout, Consumer<List<Spending>> ofAll, Consumer<List<Spending>> ofUnpaid) {
         try {
-            limits.accept(allowedLines(payout.request(), _ -> true));
+            ofAll.accept(allowedLines(payout.request(), _ -> true));
         } catch (ProblemException _) {
             Set<Integer> unpaid = paidRequests.unpaid(payout.request(), payout.sender());
             if (!unpaid.isEmpty()) {
-                limits.accept(allowedLines(payout.request(), unpaid::contains));
+                ofUnpaid.accept(allowedLines(payout.request(), unpaid::contains));
             }
         }
     }

@@ -66,6 +66,13 @@ public final class TransferSubmitter {
         PreparedTransfer checked = transfer;
         if (policy.isPresent()) {
             Optional<Approval> approval = approvals.findEarlier(request);
+            if (approval.filter(Approval::isRefused).isPresent()) {
+                // The database may have lost an approval and its payment. Only then is a refused request paid.
+                if (isRepeated(request) || paidRequests.isPaid(request, transfer.sender())) {
+                    return new Result.Accepted(acceptWithoutPolicy(transfer));
+                }
+                approval = approval.map(approvals::markUnpaid);
+            }
             if (approval.isEmpty() && policy.get().isLimited() && !isRepeated(request)) {
                 checked = ReclaimCeilings.apply(transfer);
                 try {
@@ -141,6 +148,10 @@ public final class TransferSubmitter {
     }
 
     private List<String> passUnlessPaid(PreparedTransfer transfer, Policy policy) {
+        if (policy.hasDailyLimit()) {
+            paidRequests.requireCounted(
+                    transfer.request().network(), transfer.request().from().key(), transfer.sender());
+        }
         try {
             return pass(transfer.request(), policy);
         } catch (ProblemException refusal) {

@@ -39,6 +39,10 @@ public record Approval(
     /** Maximum number of waiting approvals per wallet. A person must review each one. */
     public static final int MAX_WAITING = 1000;
 
+    public boolean isRefused() {
+        return state.equals(REFUSED);
+    }
+
     /**
      * The idempotency key of its transfer, so that retries, concurrent approvals and a repeated request create only one
      * transfer. Clients cannot use the derived key, because an Idempotency-Key must not contain a space.

@@ -25,6 +25,9 @@ public interface ApprovalStore {
     /** Refuses a request that is waiting, or approved without a transfer. Returns false otherwise. */
     boolean refuse(String id, String by, long atMillis);
 
+    /** Ends the doubt whether the original wallet has paid a request from a backup. */
+    void markUnpaid(String id);
+
     /** Records the transfer of an approval, unless one is already recorded. */
     void linkTransfer(String id, String transferId);
 

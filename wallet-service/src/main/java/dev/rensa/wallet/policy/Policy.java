@@ -54,6 +54,10 @@ public record Policy(
         return !equals(NONE);
     }
 
+    public boolean hasDailyLimit() {
+        return maxDay != null || assets.values().stream().anyMatch(each -> each.maxDay() != null);
+    }
+
     /** Whether a payment waits for approval. */
     public boolean needsApproval(Spending payment) {
         for (AssetSpending asset : payment.assets()) {

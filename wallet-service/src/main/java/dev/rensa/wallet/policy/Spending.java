@@ -8,6 +8,7 @@ import dev.rensa.protocol.money.Amount;
 import dev.rensa.protocol.transaction.AssetBody;
 import dev.rensa.protocol.transaction.AssetOperation;
 import dev.rensa.protocol.transaction.HoldOperation;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -37,12 +38,7 @@ public record Spending(List<PublicKey> recipients, long cost, List<AssetSpending
     /** Sums operations by asset. */
     public static Spending of(
             List<AssetOperation> operations, Function<AssetId, AssetDefinition> definitions, Amount fee) {
-        List<HoldOperation.Change> debits = operations.stream()
-                .flatMap(each -> each instanceof HoldOperation it ? it.changes().stream() : Stream.empty())
-                .filter(change -> change.amount() < 0)
-                .toList();
-        Stream<AssetSpending> ofHolds = debits.stream()
-                .filter(debit -> !debit.leg().isCoins())
+        Stream<AssetSpending> ofHolds = assetDebits(operations)
                 .map(debit -> new AssetSpending(definitions.apply(debit.leg().asset()), -debit.amount(), false));
         List<PublicKey> recipients =
                 operations.stream().flatMap(each -> recipientOf(each).stream()).toList();
@@ -54,6 +50,26 @@ public record Spending(List<PublicKey> recipients, long cost, List<AssetSpending
                         each instanceof AssetOperation.HandOver || each instanceof AssetOperation.Appoint));
         long cost = cappedSum(AssetBody.coinsSpentBy(operations), fee.mon());
         return new Spending(recipients, cost, byAsset(Stream.concat(assets, ofHolds)));
+    }
+
+    /** The units of each asset that {@link #of} counts. It needs no definitions. */
+    public static Map<AssetId, Long> unitsOf(List<AssetOperation> operations) {
+        Map<AssetId, Long> units = new HashMap<>();
+        for (AssetOperation operation : operations) {
+            if (needsEntry(operation) && operation instanceof AssetOperation.Movement it) {
+                units.merge(it.asset(), it.amount(), Spending::cappedSum);
+            }
+        }
+        assetDebits(operations)
+                .forEach(debit -> units.merge(debit.leg().asset(), -debit.amount(), Spending::cappedSum));
+        return units;
+    }
+
+    /** The assets that operations on holds take from the sender. */
+    private static Stream<HoldOperation.Change> assetDebits(List<AssetOperation> operations) {
+        return operations.stream()
+                .flatMap(each -> each instanceof HoldOperation it ? it.changes().stream() : Stream.empty())
+                .filter(change -> change.amount() < 0 && !change.leg().isCoins());
     }
 
     /** A hold pays its payee, and a price pays the payer of its hold. */

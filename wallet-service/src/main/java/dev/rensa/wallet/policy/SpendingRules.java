@@ -24,7 +24,8 @@ import java.util.Optional;
 @Singleton
 public final class SpendingRules {
 
-    private static final Duration DAY = Duration.ofDays(1);
+    /** The time that a daily limit covers. */
+    public static final Duration DAY = Duration.ofDays(1);
 
     private final PolicyStore policies;
     private final Clock clock;
@@ -161,6 +162,11 @@ public final class SpendingRules {
     /** The name of a request that has an idempotency key. */
     public static String nameOfRequest(BlockHash network, String wallet, String key, String requestHash) {
         return name(network.toHex(), wallet, key, requestHash);
+    }
+
+    /** The name of a payout whose lines are all counted. */
+    public static String nameOfPayout(BlockHash network, String wallet, String key, String requestHash) {
+        return name("payout", network.toHex(), wallet, key, requestHash);
     }
 
     /** The name under which a payment's units of an asset are counted. */

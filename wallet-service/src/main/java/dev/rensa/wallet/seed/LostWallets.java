@@ -146,7 +146,8 @@ public final class LostWallets {
 
     /** Returns the last wallet of this step, or null at the end. */
     private @Nullable String searchAccounts(String after) {
-        Wallet previous = after.isEmpty() ? null : wallets.find(new WalletId(after)).orElse(null);
+        Wallet previous =
+                after.isEmpty() ? null : wallets.find(new WalletId(after)).orElse(null);
         List<Wallet> page = wallets.list(new WalletQuery(List.of(), null, null, null, previous, 0, WALLETS_PER_STEP));
         for (Wallet wallet : page) {
             // The faucet's words are public, so its further accounts are anybody's.

@@ -88,10 +88,12 @@ public final class NewWallets {
             return named(name, reference, count, passphrase, actor);
         }
         if (passphrase.length > 0) {
-            throw ProblemException.malformed("a new wallet with a `passphrase` needs a `reference`, because no backup has"
-                    + " the passphrase: after a restore, create the wallet again with both");
+            throw ProblemException.malformed(
+                    "a new wallet with a `passphrase` needs a `reference`, because no backup has"
+                            + " the passphrase: after a restore, create the wallet again with both");
         }
-        return numbered(name, count, (wallet, write) -> audit.apply(actor, "wallet-made", "wallet " + wallet.id(), write));
+        return numbered(
+                name, count, (wallet, write) -> audit.apply(actor, "wallet-made", "wallet " + wallet.id(), write));
     }
 
     /** Creates a wallet without a reference. */

@@ -4,7 +4,8 @@
 /// also one that is older than the first wallet, or of an earlier release. The price is that a stolen backup opens the
 /// later wallets too. The paths never change.
 ///
-/// **A reference names its keys.** The same reference gives the same wallet, until that wallet is erased (`Generations`).
+/// **A reference names its keys.** The same reference gives the same wallet, until that wallet is erased
+/// (`Generations`).
 ///
 /// **A wallet without a reference gets a number** (`WalletNumbers`). Nobody can ask for it by name, so `LostWallets`
 /// searches the ledger for the numbers of the lost time. A passphrase is in no backup, so it needs a reference.

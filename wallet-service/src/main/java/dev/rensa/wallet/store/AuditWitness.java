@@ -45,7 +45,8 @@ final class AuditWitness {
         if (known.isEmpty()) {
             return;
         }
-        Set<String> present = Set.copyOf(database.textsAmong("SELECT id FROM audit_entry WHERE id IN ", List.of(), known));
+        Set<String> present =
+                Set.copyOf(database.textsAmong("SELECT id FROM audit_entry WHERE id IN ", List.of(), known));
         known.stream().filter(id -> !present.contains(id)).findFirst().ifPresent(onLoss);
         known.stream()
                 .filter(id -> !present.contains(id) || !id.equals(known.getLast()))

@@ -29,6 +29,7 @@ final class FormerChain {
     /** Each with the network as its one parameter. */
     private static final List<String> LEAVE = List.of(
             "UPDATE network SET resets = resets + 1 WHERE hash = ?",
+            "DELETE FROM nonce_search WHERE network = ?",
             "UPDATE sent SET chain = chain - 1 WHERE " + OF_NETWORK
                     + " AND state IN ('final', 'failed', 'replaced', 'expired')",
             "UPDATE received SET chain = chain - 1 WHERE " + OF_NETWORK,

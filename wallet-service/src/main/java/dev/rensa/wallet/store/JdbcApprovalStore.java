@@ -128,6 +128,11 @@ public final class JdbcApprovalStore implements ApprovalStore {
     }
 
     @Override
+    public void markUnpaid(String id) {
+        database.update("UPDATE approval SET restored = 0 WHERE id = ?", id);
+    }
+
+    @Override
     public List<Approval> listOpen(
             long sinceMillis, List<String> wallets, AssetChoice choice, @Nullable String before, int limit) {
         return page("(" + OPEN + ") AND created_at > ?", sinceMillis, wallets, choice, before, limit);

@@ -1,6 +1,5 @@
 package dev.rensa.wallet.store;
 
-import dev.rensa.wallet.transfer.recovery.Loss;
 import dev.rensa.service.database.DeferredIndexes;
 import dev.rensa.service.database.RejectedRowException;
 import dev.rensa.service.database.Sql;
@@ -11,6 +10,7 @@ import dev.rensa.wallet.problem.WalletProblem;
 import dev.rensa.wallet.store.conversion.OldTables;
 import dev.rensa.wallet.store.search.NameIndex;
 import dev.rensa.wallet.transfer.ReplicaId;
+import dev.rensa.wallet.transfer.recovery.Loss;
 import java.io.IOException;
 import java.io.Reader;
 import java.io.UncheckedIOException;
@@ -62,7 +62,8 @@ public final class JdbcArchive implements Archive {
             "found_earning",
             "erased_wallet",
             "restore_review",
-            "wallet_number");
+            "wallet_number",
+            "sale_undo_key");
 
     private static final String LAST_OF_0_7 = "found_earning";
 
@@ -105,6 +106,7 @@ public final class JdbcArchive implements Archive {
             "book",
             "book_entry",
             "earning_mode",
+            "nonce_search",
             "replica_format");
 
     /** Tables that are merged, so that existing administrators and audit entries are kept. */
@@ -260,6 +262,7 @@ public final class JdbcArchive implements Archive {
     private static void clear(Sql sql) throws SQLException {
         // The books then start again at block 0, for the restored accounts.
         sql.update("DELETE FROM book_progress");
+        sql.update("DELETE FROM nonce_search");
         for (String table : PAYMENTS.reversed()) {
             sql.update("DELETE FROM " + table);
         }

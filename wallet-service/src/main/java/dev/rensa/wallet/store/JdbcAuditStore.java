@@ -1,6 +1,5 @@
 package dev.rensa.wallet.store;
 
-import dev.rensa.service.database.Database;
 import dev.rensa.service.database.Sql;
 import dev.rensa.wallet.access.AuditEntry;
 import dev.rensa.wallet.access.AuditStore;

@@ -10,6 +10,7 @@ import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.service.database.Sql;
 import dev.rensa.wallet.asset.Redemption;
 import dev.rensa.wallet.asset.SaleRefunds;
+import dev.rensa.wallet.store.limit.ForgottenSpending;
 import dev.rensa.wallet.store.listener.StoreListener;
 import dev.rensa.wallet.store.record.EventLog;
 import dev.rensa.wallet.store.record.NetworkNumbers;
@@ -47,6 +48,9 @@ public final class JdbcChainStore implements ChainStore {
     /** The columns that {@link #readDivergence} reads. */
     static final String SELECT_DIVERGENCE = "SELECT seq, network, at, type, height, block, detail FROM divergence";
 
+    static final String PAYERS_AMONG =
+            "SELECT public_key FROM account JOIN wallet_secret USING (wallet_id) WHERE public_key IN ";
+
     /** Each sender of the latest transfers costs one request to a node. */
     private static final int MAX_LATEST_NONCES = 8;
 
@@ -67,18 +71,24 @@ public final class JdbcChainStore implements ChainStore {
         if (effects.divergences().stream().anyMatch(each -> each.type() == NoticeType.CHAIN_BEHIND)) {
             RefundRows.forgetAbove(sql, listener, network, forkHeight);
         }
+        Map<TransactionId, Long> paidAt = ForgottenSpending.recentTimes(effects);
         sql.batch(
-                Sql.insert("unknown_transaction", "id, network, sender, recipient, raw, due_at")
+                Sql.insert("unknown_transaction", "id, network, sender, recipient, raw, paid_at, due_at")
                         + " ON CONFLICT (id) DO NOTHING",
-                effects.forgotten(),
+                effects.forgotten().transactions(),
                 transaction -> Sql.values(
                         transaction.id().toHex(),
                         network.toHex(),
                         transaction.sender().toHex(),
                         Counterparties.first(transaction).toHex(),
                         HexFormat.of().formatHex(transaction.toBytes()),
+                        Sql.typed(paidAt.get(transaction.id()), JDBCType.BIGINT),
                         Sql.typed(transaction instanceof AssetTransaction ? Long.valueOf(0) : null, JDBCType.BIGINT)));
 
+        ForgottenSpending.count(sql, effects.forgotten().transactions(), paidAt);
+        if (effects.forgotten().showsRollback()) {
+            JdbcForgottenStore.beginRollback(sql);
+        }
         for (Divergence divergence : effects.divergences()) {
             sql.update(
                     Sql.insert("divergence", "seq, network, at, type, height, block, detail"),
@@ -100,9 +110,12 @@ public final class JdbcChainStore implements ChainStore {
             Transaction transaction = transition.after().transaction();
             if (transition.recognises() && transaction != null) {
                 listener.transferRecognised(sql, transition.after(), transaction);
-                sql.update(
-                        "DELETE FROM unknown_transaction WHERE id = ?",
-                        transaction.id().toHex());
+                if (sql.update(
+                                "DELETE FROM unknown_transaction WHERE id = ?",
+                                transaction.id().toHex())
+                        == 1) {
+                    ForgottenSpending.countOnce(sql, transition.after(), transaction);
+                }
             }
         }
     }
@@ -178,7 +191,7 @@ public final class JdbcChainStore implements ChainStore {
 
     private List<Transaction> ofPayers(List<Transaction> transactions) {
         Set<String> payers = new HashSet<>(database.textsAmong(
-                "SELECT public_key FROM account JOIN wallet_secret USING (wallet_id) WHERE public_key IN ",
+                PAYERS_AMONG,
                 List.of(),
                 transactions.stream()
                         .map(each -> each.sender().toHex())

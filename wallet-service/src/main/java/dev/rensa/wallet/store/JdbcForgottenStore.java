@@ -10,15 +10,19 @@ import dev.rensa.wallet.key.Account;
 import dev.rensa.wallet.key.AccountRows;
 import dev.rensa.wallet.transfer.BlockEffects;
 import dev.rensa.wallet.transfer.Divergence;
+import dev.rensa.wallet.transfer.Forgotten;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.dbrestore.ForgottenStore;
 import jakarta.inject.Singleton;
 import java.sql.JDBCType;
+import java.sql.SQLException;
 import java.util.Collection;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -31,6 +35,8 @@ public final class JdbcForgottenStore implements ForgottenStore {
 
     /** The same. SQLite would otherwise read all rows of the network for each list of ids. */
     static final String AMONG = " FROM unknown_transaction WHERE network || '' = ? AND id IN ";
+
+    private static final String OPEN_ROLLBACK = " WHERE rollbacks > COALESCE(reported_rollback, 0)";
 
     private final WalletDatabase database;
     private final Lookup<Boolean> exist;
@@ -109,9 +115,10 @@ public final class JdbcForgottenStore implements ForgottenStore {
     }
 
     @Override
-    public void add(List<Transaction> transactions, Divergence divergence) {
+    public void add(List<Transaction> transactions, Map<TransactionId, Long> blockMillis, Divergence divergence) {
         long height = divergence.block().height();
-        BlockEffects effects = BlockEffects.of(List.of(), transactions, List.of(divergence));
+        BlockEffects effects =
+                BlockEffects.of(List.of(), new Forgotten(transactions, blockMillis, false), List.of(divergence));
         database.write(sql -> JdbcChainStore.write(sql, database.listener(), divergence.network(), height, effects));
     }
 
@@ -201,5 +208,94 @@ public final class JdbcForgottenStore implements ForgottenStore {
                 "SELECT COUNT(*) FROM sent" + SentPayments.OF_NETWORK + " AND state = 'requested' AND reason_code = ?",
                 network,
                 reasonCode);
+    }
+
+    @Override
+    public Optional<Long> searchPosition(BlockHash network, PublicKey sender, long nonce) {
+        return database.first(
+                "SELECT height FROM nonce_search WHERE network = ? AND sender = ? AND nonce = ?",
+                row -> row.getLong(1),
+                network.toHex(),
+                sender.toHex(),
+                nonce);
+    }
+
+    @Override
+    public void setSearchPosition(BlockHash network, PublicKey sender, long nonce, long height) {
+        database.update(
+                Sql.insert("nonce_search", "network, sender, nonce, height")
+                        + " ON CONFLICT (network, sender, nonce) DO UPDATE SET height = excluded.height",
+                network.toHex(),
+                sender.toHex(),
+                nonce,
+                height);
+    }
+
+    @Override
+    public void endSearches(BlockHash network, PublicKey sender, long nonce) {
+        database.update(
+                "DELETE FROM nonce_search WHERE network = ? AND sender = ? AND nonce <= ?",
+                network.toHex(),
+                sender.toHex(),
+                nonce);
+    }
+
+    @Override
+    public void restartSearches(BlockHash network) {
+        database.update("DELETE FROM nonce_search WHERE network = ?", network.toHex());
+    }
+
+    /** Runs in the transaction that restores a backup, or that shows a rollback. */
+    static void beginRollback(Sql sql) throws SQLException {
+        sql.update("UPDATE event_counter SET rollbacks = COALESCE(rollbacks, 0) + 1");
+    }
+
+    @Override
+    public Optional<Rollback> openRollback() {
+        return database.first(
+                "SELECT rollbacks, skipping_rollback FROM event_counter" + OPEN_ROLLBACK,
+                row -> new Rollback(row.getLong(1), row.getLong(1) == row.getLong(2)));
+    }
+
+    @Override
+    public void endRollback(Rollback rollback) {
+        database.update(
+                "UPDATE event_counter SET reported_rollback = rollbacks WHERE rollbacks = ?", rollback.number());
+    }
+
+    @Override
+    public boolean skipMissingNodes() {
+        return database.update("UPDATE event_counter SET skipping_rollback = rollbacks" + OPEN_ROLLBACK) == 1;
+    }
+
+    @Override
+    public Set<String> ownNodeNames(BlockHash network) {
+        return database.first(
+                        "SELECT COALESCE(own_nodes, '') FROM network WHERE hash = ?",
+                        row -> row.getString(1),
+                        network.toHex())
+                .orElse("")
+                .lines()
+                .collect(Collectors.toSet());
+    }
+
+    @Override
+    public void setOwnNodeNames(BlockHash network, Set<String> names) {
+        database.update(
+                "UPDATE network SET own_nodes = ? WHERE hash = ?",
+                String.join("\n", new TreeSet<>(names)),
+                network.toHex());
+    }
+
+    @Override
+    public Set<PublicKey> payersAmong(Set<PublicKey> accounts) {
+        return database
+                .textsAmong(
+                        JdbcChainStore.PAYERS_AMONG,
+                        List.of(),
+                        accounts.stream().map(PublicKey::toHex).toList())
+                .stream()
+                .map(PublicKey::fromHex)
+                .collect(Collectors.toSet());
     }
 }

@@ -5,6 +5,7 @@ import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.service.database.Signal;
 import dev.rensa.service.database.Sql;
 import dev.rensa.wallet.store.record.TransferRows;
+import dev.rensa.wallet.transfer.Handicap;
 import dev.rensa.wallet.transfer.LeaseStore;
 import dev.rensa.wallet.transfer.LostLeaseException;
 import dev.rensa.wallet.transfer.ReplicaId;
@@ -92,6 +93,20 @@ public final class JdbcLeaseStore implements LeaseStore {
                                         + " AND id IN (SELECT holder FROM lane WHERE network = ? AND sender = ?)",
                                 senders,
                                 sender -> Sql.values(replica.value(), network.toHex(), sender.toHex())));
+    }
+
+    @Override
+    public void setHandicap(ReplicaId replica, Handicap handicap) {
+        database.update("UPDATE replica SET handicap = ? WHERE id = ?", handicap.rank(), replica.value());
+    }
+
+    @Override
+    public boolean hasReplicaBetterThan(Handicap handicap) {
+        return database.number(
+                        "SELECT COUNT(*) FROM replica WHERE handicap < ? AND expires_at >= "
+                                + database.dialect().nowMillis(),
+                        handicap.rank())
+                > 0;
     }
 
     @Override

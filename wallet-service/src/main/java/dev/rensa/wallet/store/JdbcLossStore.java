@@ -18,7 +18,8 @@ import java.util.Set;
 @Singleton
 public final class JdbcLossStore implements LossStore {
 
-    private static final String SELECT = "SELECT cause, lost_from, lost_until, compared, confirmed_at FROM restore_review";
+    private static final String SELECT =
+            "SELECT cause, lost_from, lost_until, compared, confirmed_at FROM restore_review";
 
     /** An unconfirmed loss becomes part of the next one, which always ends later. */
     private static final String OPEN = """

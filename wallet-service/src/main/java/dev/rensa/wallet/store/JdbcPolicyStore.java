@@ -9,6 +9,7 @@ import dev.rensa.service.database.Sql;
 import dev.rensa.wallet.policy.Policy;
 import dev.rensa.wallet.policy.PolicyStore;
 import dev.rensa.wallet.policy.PolicyStore.Claim;
+import dev.rensa.wallet.store.limit.ForgottenSpending;
 import dev.rensa.wallet.store.limit.SpentReads;
 import dev.rensa.wallet.store.limit.SpentSums;
 import dev.rensa.wallet.store.record.AssetColumns;
@@ -58,12 +59,16 @@ public final class JdbcPolicyStore implements PolicyStore {
         database.write(sql -> {
             saveKeepingAssets(sql, wallet, policy);
             sql.update("UPDATE policy SET assets = ? WHERE wallet_id = ?", assetsText(policy), wallet);
+            ForgottenSpending.countStored(sql, wallet);
         });
     }
 
     @Override
     public void saveKeepingAssets(String wallet, Policy policy) {
-        database.write(sql -> saveKeepingAssets(sql, wallet, policy));
+        database.write(sql -> {
+            saveKeepingAssets(sql, wallet, policy);
+            ForgottenSpending.countStored(sql, wallet);
+        });
     }
 
     private static void saveKeepingAssets(Sql sql, String wallet, Policy policy) throws SQLException {

@@ -2,8 +2,8 @@ package dev.rensa.wallet.store;
 
 import dev.rensa.service.database.Database;
 import dev.rensa.service.database.Sql;
-import dev.rensa.wallet.key.WalletNumbers;
 import dev.rensa.wallet.key.WalletNumberStore;
+import dev.rensa.wallet.key.WalletNumbers;
 import jakarta.inject.Singleton;
 import java.sql.JDBCType;
 import java.sql.ResultSet;
@@ -17,8 +17,9 @@ public final class JdbcWalletNumberStore implements WalletNumberStore {
     private static final String COLUMNS = "last_number, next_searched, highest_lost, gap, accounts_after";
 
     /** Creates the row or locks it. */
-    private static final String LOCK = "INSERT INTO wallet_number (id, last_number, highest_lost, gap) VALUES (1, 0, 0, "
-            + WalletNumbers.GAP + ") ON CONFLICT (id) DO UPDATE SET gap = wallet_number.gap RETURNING " + COLUMNS;
+    private static final String LOCK =
+            "INSERT INTO wallet_number (id, last_number, highest_lost, gap) VALUES (1, 0, 0, " + WalletNumbers.GAP
+                    + ") ON CONFLICT (id) DO UPDATE SET gap = wallet_number.gap RETURNING " + COLUMNS;
 
     private final Database database;
 

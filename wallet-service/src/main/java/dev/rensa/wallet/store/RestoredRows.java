@@ -45,6 +45,7 @@ final class RestoredRows {
                         + TransferRows.OPEN,
                 Order.Coins.NO_EXPIRY);
         sql.update("UPDATE event_counter SET epoch = ? WHERE id = 1", nowMillis);
+        JdbcForgottenStore.beginRollback(sql);
         sql.update("UPDATE approval SET restored = 1 WHERE " + JdbcApprovalStore.OPEN);
     }
 

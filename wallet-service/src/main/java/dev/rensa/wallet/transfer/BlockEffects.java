@@ -20,21 +20,20 @@ import java.util.stream.Stream;
 /**
  * What new blocks show that the database has lost or never knew. It is stored in the same commit as these blocks.
  *
- * @param forgotten transactions of paying accounts that belong to no transfer
  * @param reversals refunds and revocations, whoever sent them
  * @param credited accounts that have got assets, which may settle a debt. Also those that the issuer has changed
  * @param unfrozen accounts whose freeze has ended
  */
 public record BlockEffects(
-        List<Transaction> forgotten,
+        Forgotten forgotten,
         List<MinedReversal> reversals,
         Set<PublicKey> credited,
         List<StandingKey> unfrozen,
         List<Divergence> divergences) {
 
-    public static final BlockEffects NONE = new BlockEffects(List.of(), List.of(), Set.of(), List.of(), List.of());
+    public static final BlockEffects NONE = new BlockEffects(Forgotten.NONE, List.of(), Set.of(), List.of(), List.of());
 
-    public static BlockEffects of(List<Block> blocks, List<Transaction> forgotten, List<Divergence> divergences) {
+    public static BlockEffects of(List<Block> blocks, Forgotten forgotten, List<Divergence> divergences) {
         List<MinedReversal> reversals = new ArrayList<>();
         Set<PublicKey> credited = new HashSet<>();
         List<StandingKey> unfrozen = new ArrayList<>();

@@ -34,6 +34,11 @@ public interface LeaseStore {
     /** Ends the leases of the other replicas that hold any of these accounts. */
     void evict(BlockHash network, ReplicaId replica, Collection<PublicKey> senders);
 
+    void setHandicap(ReplicaId replica, Handicap handicap);
+
+    /** Whether a living replica has stored a less serious handicap. */
+    boolean hasReplicaBetterThan(Handicap handicap);
+
     /** Frees the accounts of all whose lease has run out. */
     void removeExpired();
 

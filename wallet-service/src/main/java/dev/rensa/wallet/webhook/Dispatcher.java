@@ -166,6 +166,9 @@ public final class Dispatcher {
 
     /** Returns the number of the last event that it has considered. */
     private long plan(Webhook webhook) {
+        if (feed.last() <= webhook.position()) {
+            return webhook.position();
+        }
         int room = Delivery.MAX_WAITING - store.waiting(webhook.id());
         if (room <= 0) {
             return webhook.position();

@@ -23,7 +23,7 @@ public final class HostRule {
 
     /** Whether a URL's host may be called. */
     public boolean allows(URI url) {
-        String host = url.getHost() == null ? "" : url.getHost().toLowerCase(Locale.ROOT);
+        String host = WebhookHost.nameIn(url).toLowerCase(Locale.ROOT);
         return allowed.contains(ANY)
                 || allowed.contains(host)
                 || allowed.stream()

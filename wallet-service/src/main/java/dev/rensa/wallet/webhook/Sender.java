@@ -1,10 +1,13 @@
 package dev.rensa.wallet.webhook;
 
+import dev.rensa.service.node.NodeSources;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.ConnectException;
+import java.net.InetAddress;
 import java.net.URI;
 import java.net.URISyntaxException;
+import java.net.UnknownHostException;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -27,6 +30,7 @@ public final class Sender implements AutoCloseable {
 
     private final HttpClient client;
     private final HostRule hosts;
+    private final NodeSources.Resolver resolver;
     private final Duration timeout;
     private final Clock clock;
 
@@ -37,6 +41,11 @@ public final class Sender implements AutoCloseable {
      * @param timeout longest wait for an answer
      */
     public Sender(HttpClient.Builder http, HostRule hosts, Duration timeout, Clock clock) {
+        this(http, hosts, timeout, clock, InetAddress::getAllByName);
+    }
+
+    Sender(HttpClient.Builder http, HostRule hosts, Duration timeout, Clock clock, NodeSources.Resolver resolver) {
+        this.resolver = resolver;
         this.hosts = hosts;
         this.timeout = timeout;
         this.clock = clock;
@@ -77,7 +86,7 @@ public final class Sender implements AutoCloseable {
                     : new Result(describe(answer), pauseMillis(answer));
         } catch (HttpTimeoutException e) {
             return new Result("no answer within " + timeout.toSeconds() + " s");
-        } catch (ConnectException e) {
+        } catch (ConnectException | UnknownHostException e) {
             return new Result("no connection");
         } catch (SSLException e) {
             return new Result("TLS handshake failed, or the certificate is not trusted");
@@ -122,9 +131,10 @@ public final class Sender implements AutoCloseable {
         }
     }
 
-    private HttpRequest request(Webhook webhook, WebhookSecret secret, String id, byte[] body) {
+    private HttpRequest request(Webhook webhook, WebhookSecret secret, String id, byte[] body)
+            throws UnknownHostException {
         long timestamp = clock.millis() / 1000;
-        return HttpRequest.newBuilder(webhook.url())
+        return HttpRequest.newBuilder(WebhookHost.callable(webhook.url(), resolver))
                 .timeout(timeout)
                 .header("Content-Type", "application/json")
                 .header("User-Agent", "rensa-wallet")

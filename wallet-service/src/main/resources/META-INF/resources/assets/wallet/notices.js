@@ -12,6 +12,7 @@ const WAITS = {
   sales: "waitsForSales",
   node: "waitsForNode",
   repayments: "waitsForRepayments",
+  "own-nodes": "waitsForOwnNodes",
 };
 
 export function showNotices(status) {
@@ -31,9 +32,10 @@ export function showNotices(status) {
   setOptional(document.getElementById("notice-recovery"), isRecovering && recoveryText(recovery));
 }
 
-function recoveryText({ waitsFor }) {
+function recoveryText({ waitsFor, missingNodes = [] }) {
   const known = waitsFor.filter((code) => code in WAITS);
-  return [say("noticeRecovery"), ...known.map((code) => say(WAITS[code]))].join(" ");
+  const missing = missingNodes.length > 0 ? [say("startOwnNodes", missingNodes.join(", "))] : [];
+  return [say("noticeRecovery"), ...known.map((code) => say(WAITS[code])), ...missing].join(" ");
 }
 
 function showStuckTransfers(ids) {

@@ -267,13 +267,19 @@ class EventsApiTest {
     }
 
     @Test
-    void shouldNameTheUnderscoreOfAHost() {
+    void shouldRefuseAnUnderscoreInTheHostOnlyWithTls() {
         given().contentType(ContentType.JSON)
-                .body(Map.of("label", "x", "url", "http://my_app.localhost/"))
+                .body(Map.of("label", "x", "url", "https://my_app.localhost/"))
                 .post("/webhooks")
                 .then()
                 .statusCode(400)
                 .body("detail", containsString("underscore"));
+        given().contentType(ContentType.JSON)
+                .body(Map.of("label", "x", "url", "http://my_app.localhost/"))
+                .post("/webhooks")
+                .then()
+                .body("code", equalTo("host-not-allowed"))
+                .body("detail", containsString("my_app.localhost"));
     }
 
     @Test

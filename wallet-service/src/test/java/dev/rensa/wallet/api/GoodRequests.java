@@ -280,6 +280,7 @@ final class GoodRequests {
         good("POST /restore/release", Map.of(), null);
         good("GET /restore/review", Map.of(), null);
         good("POST /restore/confirm", Map.of(), null);
+        good("POST /restore/skip-nodes", Map.of(), null);
         good("POST /ledger/adopt", Map.of(), "{\"payAgain\":false}");
     }
 

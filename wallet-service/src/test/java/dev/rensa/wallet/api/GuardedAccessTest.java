@@ -9,7 +9,6 @@ import static org.hamcrest.Matchers.hasItem;
 import static org.hamcrest.Matchers.notNullValue;
 import static org.hamcrest.Matchers.nullValue;
 
-import dev.rensa.wallet.store.WalletDatabase;
 import dev.rensa.protocol.address.Address;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.wallet.access.ApiKeyStore;
@@ -23,6 +22,7 @@ import dev.rensa.wallet.fixture.FakeIssuer;
 import dev.rensa.wallet.fixture.FakeNetwork;
 import dev.rensa.wallet.fixture.GuardedSettings;
 import dev.rensa.wallet.fixture.Rounds;
+import dev.rensa.wallet.store.WalletDatabase;
 import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.common.http.TestHTTPResource;
 import io.quarkus.test.junit.QuarkusMock;
@@ -175,7 +175,8 @@ public class GuardedAccessTest {
                 + " GET /webhooks; POST /webhooks; DELETE /webhooks/x; POST /webhooks/x/test; POST /webhooks/x/retry;"
                 + " PATCH /webhooks/x; POST /webhooks/x/secret;"
                 + " GET /webhooks/x/deliveries; POST /backup; POST /restore/release; POST /ledger/adopt;"
-                + " GET /restore/review; POST /restore/confirm; POST /restore/search",
+                + " GET /restore/review; POST /restore/confirm; POST /restore/search;"
+                + " POST /restore/skip-nodes",
         "spender, PATCH /wallets/faucet; POST /wallets/faucet/accounts; PATCH /wallets/faucet/accounts/0;"
                 + " POST /wallets/faucet/transfers; POST /wallets/faucet/transfers/x/fee;"
                 + " POST /wallets/faucet/transfers/x/cancel; POST /wallets/faucet/payouts; PUT /contacts/x;"

@@ -3,7 +3,6 @@ package dev.rensa.wallet.api;
 import static io.restassured.RestAssured.given;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rensa.wallet.key.TestWallets;
 import dev.rensa.protocol.crypto.PrivateKey;
 import dev.rensa.protocol.mnemonic.Mnemonic;
 import dev.rensa.wallet.api.admin.AdminBodies;
@@ -14,6 +13,7 @@ import dev.rensa.wallet.fixture.GuardedSettings;
 import dev.rensa.wallet.key.Account;
 import dev.rensa.wallet.key.DataKey;
 import dev.rensa.wallet.key.MasterSecret;
+import dev.rensa.wallet.key.TestWallets;
 import dev.rensa.wallet.key.Vault;
 import dev.rensa.wallet.key.Wallet;
 import dev.rensa.wallet.key.WalletId;
@@ -135,7 +135,8 @@ class SecretsTest {
     /** Makes, imports, misspells, signs, locks, fails; keeps every answer but those that show a secret once. */
     private Map<String, String> live() {
         Map<String, String> secrets = new LinkedHashMap<>();
-        Response fresh = post("/wallets", "{\"label\":\"fresh\",\"reference\":\"fresh\",\"passphrase\":\"" + PASSPHRASE + "\"}");
+        Response fresh =
+                post("/wallets", "{\"label\":\"fresh\",\"reference\":\"fresh\",\"passphrase\":\"" + PASSPHRASE + "\"}");
         secrets.put("fresh mnemonic", fresh.path("mnemonic"));
         Response key = post("/keys", "{\"name\":\"k\",\"role\":\"reader\"}");
         secrets.put("API key", key.path("secret"));

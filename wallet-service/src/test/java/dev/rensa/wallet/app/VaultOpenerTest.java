@@ -1,5 +1,7 @@
 package dev.rensa.wallet.app;
 
+import io.quarkus.runtime.configuration.MemorySizeConverter;
+import io.quarkus.runtime.configuration.MemorySize;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -104,6 +106,7 @@ class VaultOpenerTest {
                 .addDefaultInterceptors()
                 .addDiscoveredInterceptors()
                 .withConverter(Duration.class, 100, new DurationConverter())
+.withConverter(MemorySize.class, 100, new MemorySizeConverter())
                 .withMapping(WalletConfig.class)
                 .withDefaultValue("rensa.wallet.passphrase", passphrase)
                 .withDefaultValue("rensa.wallet.data-dir", directory.toString())

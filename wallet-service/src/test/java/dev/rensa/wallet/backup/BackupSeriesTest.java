@@ -3,7 +3,6 @@ package dev.rensa.wallet.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
-import java.io.InputStream;
 import dev.rensa.fixture.GitRepository;
 import dev.rensa.wallet.fixture.TestDatabase;
 import dev.rensa.wallet.key.MasterSecret;
@@ -12,6 +11,7 @@ import dev.rensa.wallet.store.JdbcArchive;
 import dev.rensa.wallet.store.JdbcVaultStore;
 import dev.rensa.wallet.store.WalletDatabase;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;

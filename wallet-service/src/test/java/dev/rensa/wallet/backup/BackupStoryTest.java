@@ -96,6 +96,7 @@ class BackupStoryTest {
             "card_due",
             "till_hour",
             "found_earning",
+            "sale_undo_key",
             "recovery");
 
     private static final PublicKey WATCHED = PublicKey.fromHex("22".repeat(32));

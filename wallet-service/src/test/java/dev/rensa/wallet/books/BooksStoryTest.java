@@ -337,7 +337,8 @@ class BooksStoryTest {
         try (Mnemonic words = Mnemonic.generate(new SecureRandom(), 12)) {
             wallet = TestWallets.importMnemonic(bench.wallets(), "hanako", words);
         }
-        PublicKey holder = bench.wallets().possibleAccounts(wallet.id(), 3).get(2).key();
+        PublicKey holder =
+                bench.wallets().possibleAccounts(wallet.id(), 3).get(2).key();
         Day lastDay = issuer.day(1);
         issuer.issue(holder, 100, lastDay);
         issuer.issue(holder, 5, Day.NEVER);

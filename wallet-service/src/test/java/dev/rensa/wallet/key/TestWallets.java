@@ -1,8 +1,8 @@
 package dev.rensa.wallet.key;
 
-import java.security.SecureRandom;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.mnemonic.Mnemonic;
+import java.security.SecureRandom;
 import java.util.List;
 
 /** Adds wallets without a reference. */

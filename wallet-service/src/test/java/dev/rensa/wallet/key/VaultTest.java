@@ -3,8 +3,8 @@ package dev.rensa.wallet.key;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.rensa.protocol.mnemonic.Mnemonic;
 import dev.rensa.fixture.GitRepository;
+import dev.rensa.protocol.mnemonic.Mnemonic;
 import dev.rensa.wallet.fixture.TestDatabase;
 import dev.rensa.wallet.store.JdbcVaultStore;
 import dev.rensa.wallet.store.JdbcWalletStore;
@@ -202,8 +202,8 @@ class VaultTest {
     @Test
     void shouldSignNothingWithKeysThatWereReadBeforeTheLock() {
         Vault vault = vault(TestDatabase.sqlite(directory).open(), generatedFile());
-        Wallets wallets = new Wallets(
-                new JdbcWalletStore(TestDatabase.sqlite(directory).open()), vault, Clock.systemUTC());
+        Wallets wallets =
+                new Wallets(new JdbcWalletStore(TestDatabase.sqlite(directory).open()), vault, Clock.systemUTC());
         Account account =
                 TestWallets.create(wallets, "till").wallet().accounts().getFirst();
         wallets.signingKey(account.wallet(), 0, account.key());
@@ -261,8 +261,7 @@ class VaultTest {
                 new JdbcWalletStore(TestDatabase.sqlite(directory).open()),
                 vault(TestDatabase.sqlite(directory).open(), generatedFile()),
                 Clock.systemUTC());
-        TestWallets.Created created =
-                TestWallets.create(wallets, "hidden", Mnemonic.generate(RANDOM, 24), "正しい馬");
+        TestWallets.Created created = TestWallets.create(wallets, "hidden", Mnemonic.generate(RANDOM, 24), "正しい馬");
         Account first = created.wallet().accounts().getFirst();
 
         Account second = wallets.addAccount(created.wallet(), "second");

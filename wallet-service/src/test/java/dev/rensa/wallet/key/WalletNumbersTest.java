@@ -37,7 +37,8 @@ class WalletNumbersTest {
         while (numbers.isSearching()) {
             assertThat(numbers.next(restore).isBlocked()).isTrue();
             long number = numbers.nextSearched();
-            numbers = numbers.searchedUpTo(number + 1, lost.contains(number) && found.add(number) ? number : 0, restore);
+            numbers =
+                    numbers.searchedUpTo(number + 1, lost.contains(number) && found.add(number) ? number : 0, restore);
         }
 
         assertThat(found).isEqualTo(lost);

@@ -48,8 +48,7 @@ class WalletsTest {
         Wallet wallet = TestWallets.create(wallets, "till").wallet();
         assertThat(wallets.payer(wallet.id(), 0)).contains(wallet);
         WalletDatabase elsewhere = TestDatabase.sqlite(directory).open();
-        Account second =
-                new Wallets(new JdbcWalletStore(elsewhere), vault, Clock.systemUTC()).addAccount(wallet, null);
+        Account second = new Wallets(new JdbcWalletStore(elsewhere), vault, Clock.systemUTC()).addAccount(wallet, null);
 
         assertThat(wallets.payer(wallet.id(), 1).flatMap(found -> found.account(1)))
                 .contains(second);

@@ -3,29 +3,29 @@ package dev.rensa.wallet.seed;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.rensa.protocol.asset.AssetId;
+import dev.rensa.protocol.asset.Day;
+import dev.rensa.protocol.block.RulesVersion;
+import dev.rensa.protocol.crypto.PrivateKey;
+import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.protocol.transaction.HoldOperation;
+import dev.rensa.protocol.transaction.HoldTerms;
+import dev.rensa.protocol.transaction.Leg;
+import dev.rensa.wallet.asset.Placeholders;
 import dev.rensa.wallet.fixture.FakeChain;
 import dev.rensa.wallet.fixture.FakeNode;
-import dev.rensa.wallet.fixture.WalletBench;
-import dev.rensa.wallet.fixture.TestDatabase;
 import dev.rensa.wallet.fixture.OutsideIssuer;
+import dev.rensa.wallet.fixture.TestDatabase;
+import dev.rensa.wallet.fixture.WalletBench;
+import dev.rensa.wallet.key.Account;
 import dev.rensa.wallet.key.TestWallets;
 import dev.rensa.wallet.key.Wallet;
-import dev.rensa.wallet.key.WalletName;
 import dev.rensa.wallet.key.WalletExistsException;
-import dev.rensa.wallet.key.Account;
+import dev.rensa.wallet.key.WalletName;
+import dev.rensa.wallet.store.JdbcWalletNumberStore;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferState;
 import dev.rensa.wallet.transfer.recovery.RecoveryNeed;
-import dev.rensa.protocol.block.RulesVersion;
-import dev.rensa.protocol.asset.Day;
-import dev.rensa.protocol.transaction.Leg;
-import dev.rensa.protocol.asset.AssetId;
-import dev.rensa.protocol.transaction.HoldTerms;
-import dev.rensa.protocol.transaction.HoldOperation;
-import dev.rensa.wallet.asset.Placeholders;
-import dev.rensa.protocol.crypto.PrivateKey;
-import dev.rensa.protocol.crypto.PublicKey;
-import dev.rensa.wallet.store.JdbcWalletNumberStore;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,14 +33,14 @@ import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.BeforeEach;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.jspecify.annotations.Nullable;
 
 /** Each story restores a backup that is older than the wallets that it is about. */
 @Tag("slow")
@@ -102,8 +102,9 @@ class LostWalletsTest {
         assertThat(wallet.createWallet("new", null).id())
                 .isNotIn(unpaid.stream().map(Wallet::id).toList())
                 .isNotEqualTo(paidLater.id());
-        Transfer payment =
-                wallet.pay(withCoins.accounts().getFirst(), keyOf(shop), 3, "k").join().transfer();
+        Transfer payment = wallet.pay(withCoins.accounts().getFirst(), keyOf(shop), 3, "k")
+                .join()
+                .transfer();
         wallet.runUntil(() -> wallet.isIn(payment, TransferState.FINAL));
 
         chain.fund(keyOf(paidLater), 10);
@@ -122,8 +123,7 @@ class LostWalletsTest {
         chain.fund(paid.key(), 10);
 
         restore();
-        new JdbcWalletNumberStore(wallet.database())
-                .change(numbers -> numbers.searchedUpTo(Long.MAX_VALUE, 0, 0));
+        new JdbcWalletNumberStore(wallet.database()).change(numbers -> numbers.searchedUpTo(Long.MAX_VALUE, 0, 0));
         wallet.findLostWallets();
 
         assertThat(wallet.wallets().canPayFrom(paid.key())).isTrue();
@@ -177,7 +177,8 @@ class LostWalletsTest {
         NewWallets.Made former = create("0901", 12, "secret");
         wallet.wallets().eraseName(former.wallet().id());
 
-        assertThat(create("0901", 12, "").words().words()).isNotEqualTo(former.words().words());
+        assertThat(create("0901", 12, "").words().words())
+                .isNotEqualTo(former.words().words());
     }
 
     @Test
@@ -196,7 +197,8 @@ class LostWalletsTest {
         long deadline = chain.timeMillis() + Duration.ofDays(1).toMillis();
         issuer.carryOutAs(
                 payer,
-                new HoldOperation.Place(new HoldTerms(payer.publicKey(), payee, held, Leg.NONE, deadline, Placeholders.NO_SALT, "")));
+                new HoldOperation.Place(
+                        new HoldTerms(payer.publicKey(), payee, held, Leg.NONE, deadline, Placeholders.NO_SALT, "")));
     }
 
     private void restore() throws IOException {

@@ -2,10 +2,6 @@ package dev.rensa.wallet.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.params.provider.ValueSource;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.sqlite.SQLiteDataSource;
-import org.flywaydb.core.Flyway;
 import dev.rensa.wallet.backup.Archive;
 import dev.rensa.wallet.backup.LostPeriod;
 import dev.rensa.wallet.fixture.TestDatabase;
@@ -15,9 +11,13 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import org.flywaydb.core.Flyway;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.sqlite.SQLiteDataSource;
 
 /** Backups of released wallets, whose tables lacked columns that were added since. */
 class EarlierBackupTest {

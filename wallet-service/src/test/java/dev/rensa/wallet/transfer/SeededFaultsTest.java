@@ -10,7 +10,6 @@ import dev.rensa.wallet.fixture.TestDatabase;
 import dev.rensa.wallet.fixture.WalletBench;
 import dev.rensa.wallet.key.Account;
 import dev.rensa.wallet.key.TestWallets;
-import dev.rensa.wallet.key.Wallets;
 import dev.rensa.wallet.transfer.writer.WriterReplies;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;

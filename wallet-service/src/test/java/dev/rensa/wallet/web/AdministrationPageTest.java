@@ -2,9 +2,6 @@ package dev.rensa.wallet.web;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 
-import jakarta.inject.Inject;
-import dev.rensa.wallet.transfer.recovery.RestoreReview;
-import dev.rensa.wallet.store.WalletDatabase;
 import com.microsoft.playwright.Download;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
@@ -16,8 +13,11 @@ import dev.rensa.wallet.fixture.Chromium;
 import dev.rensa.wallet.fixture.FakeNetwork;
 import dev.rensa.wallet.fixture.FakeReceiver;
 import dev.rensa.wallet.fixture.WalletSteps;
+import dev.rensa.wallet.store.WalletDatabase;
+import dev.rensa.wallet.transfer.recovery.RestoreReview;
 import io.quarkus.test.common.QuarkusTestResource;
 import io.quarkus.test.junit.QuarkusTest;
+import jakarta.inject.Inject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.ArrayList;

@@ -31,6 +31,13 @@ class PageResourceTest {
     }
 
     @Test
+    void shouldOpenEachPageWhateverItsLinkHasCollected() {
+        for (String page : List.of("/", "/till", "/card")) {
+            assertThat(get(page + "?lang=ja&utm_source=mail").asString()).contains("<html lang=\"ja\"");
+        }
+    }
+
+    @Test
     void shouldKeepWhatTheReaderChose() {
         get("/?lang=ja").then().cookie("rensa-lang", "ja");
         assertThat(get("/?lang=xx").getCookies()).isEmpty();

@@ -6,6 +6,7 @@ import dev.rensa.fixture.Patience;
 import dev.rensa.protocol.api.StalledTaskView;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.service.database.DatabaseException;
+import dev.rensa.service.node.NodeSources;
 import dev.rensa.service.progress.Progress;
 import dev.rensa.wallet.fixture.FakeChain;
 import dev.rensa.wallet.fixture.FakeNode;
@@ -27,6 +28,7 @@ import dev.rensa.wallet.transfer.TransferFeed;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
+import java.net.InetAddress;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.nio.charset.StandardCharsets;
@@ -40,6 +42,8 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
@@ -131,6 +135,23 @@ class DispatcherTest {
         assertThat(webhooks.find(created.webhook().id()).orElseThrow().last())
                 .extracting(Webhook.Attempt::result)
                 .isEqualTo(Webhook.Attempt.TAKEN);
+    }
+
+    @Test
+    void shouldCallAHostWithAnUnderscore() throws InterruptedException {
+        Webhooks.Created created = create(NoticeType.named("transfer"));
+        URI named = URI.create(created.webhook().url().toString().replace("127.0.0.1", "my_app"));
+        webhooks.changeUrl(created.webhook(), named);
+        NodeSources.Resolver resolver = host -> InetAddress.getAllByName(
+                Objects.requireNonNull(Map.of("my_app", "127.0.0.1").get(host)));
+
+        try (Sender compose =
+                new Sender(HttpClient.newBuilder(), new HostRule(Set.of("my_app")), Patience.BOUND, clock, resolver)) {
+            Sender.Result result = compose.send(webhooks.list().getFirst(), created.secret(), "id", new byte[] {'1'});
+
+            assertThat(result.text()).isEqualTo(Webhook.Attempt.TAKEN);
+            assertThat(receiver.messages()).hasSize(1);
+        }
     }
 
     @Test

@@ -14,6 +14,8 @@ public enum Dependency {
     /** The server that a webhook calls. */
     RECEIVER,
     RESTORE,
+    /** Requests have failed, and none has come since that would show whether the cause is gone. */
+    REQUEST,
     /** The task's thread is busy, or fails for an unexpected reason. */
     PROCESS;
 

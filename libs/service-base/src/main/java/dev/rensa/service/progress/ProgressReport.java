@@ -59,14 +59,14 @@ class ProgressReport {
         return progress;
     }
 
-    /** It only informs. Each service decides in its own checks which tasks its clients need. */
+    /** It only informs, and omits the details, because the probe needs no key. Each service decides in its own checks which tasks its clients need. */
     @Produces
     @Readiness
     HealthCheck tasks() {
         return () -> {
             HealthCheckResponseBuilder answer =
                     HealthCheckResponse.named("tasks").up();
-            progress.stalled().forEach(each -> answer.withData(each.task(), StallLog.describe(each)));
+            progress.stalled().forEach(each -> answer.withData(each.task(), StallLog.summary(each)));
             return answer.build();
         };
     }

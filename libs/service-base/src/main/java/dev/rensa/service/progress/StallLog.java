@@ -33,15 +33,14 @@ final class StallLog {
             Long logged = loggedMillis.get(stalled.task());
             if (logged == null || now - logged >= REMINDER.toMillis()) {
                 loggedMillis.put(stalled.task(), now);
-                warning.accept("The task " + stalled.task() + " " + describe(stalled));
+                warning.accept("The task " + stalled.task() + " " + summary(stalled) + ": " + stalled.detail());
             }
         }
         loggedMillis.keySet().removeAll(resumed);
         resumed.forEach(task -> information.accept("The task " + task + " makes progress again"));
     }
 
-    static String describe(StalledTaskView stalled) {
-        return "has waited " + stalled.waitingMillis() / 1_000 + " s for the " + stalled.waitsFor() + ": "
-                + stalled.detail();
+    static String summary(StalledTaskView stalled) {
+        return "has waited " + stalled.waitingMillis() / 1_000 + " s for the " + stalled.waitsFor();
     }
 }

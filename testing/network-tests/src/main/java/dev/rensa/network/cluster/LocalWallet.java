@@ -1,7 +1,7 @@
 package dev.rensa.network.cluster;
 
-import dev.rensa.client.RestoreDesk;
 import dev.rensa.client.Rensa;
+import dev.rensa.client.RestoreDesk;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

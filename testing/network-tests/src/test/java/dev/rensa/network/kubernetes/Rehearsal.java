@@ -261,7 +261,9 @@ public final class Rehearsal {
         release.upgrade("--set=wallet.replicas=1", trustedBlock);
         Instant started = Instant.now();
         RestoreDesk desk = business.admin().restores();
-        assertThat(desk.review().isOpen()).as("the wallet asks for a confirmation").isTrue();
+        assertThat(desk.review().isOpen())
+                .as("the wallet asks for a confirmation")
+                .isTrue();
         desk.confirm(desk.review());
         report.check("restore", () -> awaitLostSales(chainSaved, walletSaved));
         repeatSales(walletSaved);

@@ -67,7 +67,14 @@ class ReleasedBackupsIT {
 
     private static void restoreTheWalletAndSell(ReleasedData released, LocalNetwork network, String trusted)
             throws IOException {
-        try (LocalWallet wallet = new LocalWallet(network, "wallet", Map.of("rensa.wallet.trusted-block", trusted, LocalWallet.ADMIN_KEY_SETTING, ReleasedShop.OPERATOR_KEY));
+        try (LocalWallet wallet = new LocalWallet(
+                        network,
+                        "wallet",
+                        Map.of(
+                                "rensa.wallet.trusted-block",
+                                trusted,
+                                LocalWallet.ADMIN_KEY_SETTING,
+                                ReleasedShop.OPERATOR_KEY));
                 LocalExplorer explorer =
                         new LocalExplorer(network, "explorer", Map.of("rensa.explorer.trusted-block", trusted));
                 ReleasedShop shop = new ReleasedShop(released, wallet)) {
@@ -76,7 +83,8 @@ class ReleasedBackupsIT {
             wallet.awaitReady();
             explorer.awaitReady();
 
-            new WalletContent(wallet.url(), ReleasedShop.OPERATOR_KEY).restore(released.bytes("wallet.backup"), PASSPHRASE);
+            new WalletContent(wallet.url(), ReleasedShop.OPERATOR_KEY)
+                    .restore(released.bytes("wallet.backup"), PASSPHRASE);
             wallet.confirmRestore();
 
             shop.assertSalesRepeat();

@@ -36,7 +36,8 @@ class ReleasedRequestsIT {
             ReleasedData released, String depositKey, long depositHeight, @TempDir Path home)
             throws IOException, SQLException {
         try (LocalNetwork network = released.validators(home, ReleasedShop.NODE);
-                LocalWallet wallet = new LocalWallet(network, "wallet", Map.of(LocalWallet.ADMIN_KEY_SETTING, ReleasedShop.OPERATOR_KEY));
+                LocalWallet wallet = new LocalWallet(
+                        network, "wallet", Map.of(LocalWallet.ADMIN_KEY_SETTING, ReleasedShop.OPERATOR_KEY));
                 LocalExplorer explorer = new LocalExplorer(network, "explorer", Map.of());
                 ReleasedShop shop = new ReleasedShop(released, wallet)) {
             network.start(network.nodes().size());

@@ -1,16 +1,16 @@
 package dev.rensa.network.released;
 
-import dev.rensa.transport.RouteVariables;
-import java.time.Duration;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.rensa.cli.rest.JsonClient;
 import dev.rensa.network.cluster.LocalService;
+import dev.rensa.transport.RouteVariables;
 import java.io.ByteArrayOutputStream;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -28,7 +28,11 @@ public final class WalletContent {
 
     /** For a wallet that needs a key. */
     public WalletContent(URI wallet, String key) {
-        this.wallet = new JsonClient(wallet.toString(), RouteVariables.of(System.getenv()), Duration.ofMinutes(1), Map.of("X-Rensa-Api-Key", key));
+        this.wallet = new JsonClient(
+                wallet.toString(),
+                RouteVariables.of(System.getenv()),
+                Duration.ofMinutes(1),
+                Map.of("X-Rensa-Api-Key", key));
     }
 
     /** Each wallet with its balance and how many payments it made and received. */

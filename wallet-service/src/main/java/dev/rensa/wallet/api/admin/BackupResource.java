@@ -3,7 +3,6 @@ package dev.rensa.wallet.api.admin;
 import static dev.rensa.wallet.transfer.recovery.RecoveryNeed.COMPLETE_HISTORY;
 import static dev.rensa.wallet.transfer.recovery.RecoveryNeed.NEXT_NONCE;
 
-import dev.rensa.wallet.backup.TemporarySpace;
 import dev.rensa.protocol.api.AccountView;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PublicKey;
@@ -14,6 +13,7 @@ import dev.rensa.wallet.access.KeyRing;
 import dev.rensa.wallet.api.caller.Caller;
 import dev.rensa.wallet.backup.Archive;
 import dev.rensa.wallet.backup.Backups;
+import dev.rensa.wallet.backup.TemporarySpace;
 import dev.rensa.wallet.key.Wallets;
 import dev.rensa.wallet.node.AccountViews;
 import dev.rensa.wallet.node.Nodes;
@@ -209,6 +209,21 @@ public class BackupResource {
         BackupRestore.Released released = WriterReplies.await(backupRestore.release(network, views, caller.actor()));
         audit.add(caller.actor(), "held-released", released.released() + " transfers");
         return new AdminViews.ReleasedView(released.released(), released.held());
+    }
+
+    @POST
+    @Path("restore/skip-nodes")
+    @Operation(
+            summary =
+                    "Ends the wait for the own nodes in `recovery.missingNodes` of the status. Use it only if these nodes and their data are gone for good",
+            description =
+                    "A skipped node that returns with its pending transactions can pay a request a second time. Without such a wait, the call changes nothing.")
+    @APIResponse(responseCode = "204", description = "The wallet waits for no missing node")
+    @RecoveryNeeds({})
+    public void skipMissingNodes() {
+        if (backupRestore.skipMissingNodes()) {
+            audit.add(caller.actor(), "nodes-skipped", "the own nodes that had not reported after a rollback");
+        }
     }
 
     private void takeTurn() {

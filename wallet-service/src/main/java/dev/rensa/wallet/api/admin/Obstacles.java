@@ -1,6 +1,5 @@
 package dev.rensa.wallet.api.admin;
 
-import dev.rensa.wallet.transfer.recovery.RestoreReview;
 import dev.rensa.service.database.PrimaryWatch;
 import dev.rensa.service.progress.Progress;
 import dev.rensa.service.progress.Task;
@@ -8,6 +7,7 @@ import dev.rensa.service.progress.Wait;
 import dev.rensa.wallet.key.Vault;
 import dev.rensa.wallet.node.NodeHealth;
 import dev.rensa.wallet.node.Nodes;
+import dev.rensa.wallet.transfer.recovery.RestoreReview;
 import dev.rensa.wallet.transfer.tracking.Tracker;
 import dev.rensa.wallet.transfer.tracking.TrackingProblem;
 import dev.rensa.wallet.transfer.writer.TransferWriter;
@@ -30,7 +30,8 @@ public final class Obstacles {
     private final Vault vault;
     private final RestoreReview review;
 
-    Obstacles(Progress progress, TransferWriter writer, Tracker tracker, Nodes nodes, Vault vault, RestoreReview review) {
+    Obstacles(
+            Progress progress, TransferWriter writer, Tracker tracker, Nodes nodes, Vault vault, RestoreReview review) {
         this.review = review;
         this.databaseCheck = progress.task(PrimaryWatch.TASK);
         this.writer = writer;

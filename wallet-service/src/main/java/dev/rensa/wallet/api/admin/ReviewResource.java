@@ -130,7 +130,8 @@ public class ReviewResource {
     @Path("restore/search")
     @Operation(
             summary = "Searches the ledger again for lost wallets without a reference, and for further accounts",
-            description = "The wallet does this by itself after a loss. Repeat it for a wallet that was first paid later.")
+            description =
+                    "The wallet does this by itself after a loss. Repeat it for a wallet that was first paid later.")
     @APIResponse(responseCode = "200", description = "The review. Its `searching` is true until the wallets are found")
     @RecoveryNeeds({})
     public AdminViews.ReviewView searchWallets(
@@ -144,7 +145,9 @@ public class ReviewResource {
                     @DefaultValue("" + WalletNumbers.GAP)
                     @Min(WalletNumbers.GAP)
                     @Max(MAX_GAP)
-                    @Schema(description = "The search ends after this many wallets in a row that the ledger does not know")
+                    @Schema(
+                            description =
+                                    "The search ends after this many wallets in a row that the ledger does not know")
                     int gap) {
         long since = clock.millis() - Duration.ofDays(days).toMillis();
         audit.apply(caller.actor(), "wallet-search-started", days + " days", () -> {

@@ -120,7 +120,7 @@ public class StatusResource {
                 ledger.map(StatusView.LedgerView::timeMillis).orElse(null),
                 NodeHealth.standstillOf(nodes.health()).orElse(null),
                 isLimited ? true : null,
-                StatusViews.RecoveryPhaseView.of(phase.state()),
+                StatusViews.RecoveryPhaseView.of(phase.state(), phase.mempools()),
                 ifAvailable(backups::lastRestore)
                         .filter(_ -> !isLimited)
                         .map(StatusViews.LostPeriodView::of)

@@ -8,6 +8,7 @@ import dev.rensa.wallet.backup.LostPeriod;
 import dev.rensa.wallet.transfer.DivergenceNotice;
 import dev.rensa.wallet.transfer.Reconciliation;
 import dev.rensa.wallet.transfer.TransferId;
+import dev.rensa.wallet.transfer.recovery.Mempools;
 import dev.rensa.wallet.transfer.recovery.RecoveryPhase;
 import dev.rensa.wallet.transfer.recovery.RecoveryWait;
 import dev.rensa.wallet.transfer.tracking.TrackingProblem;
@@ -53,14 +54,18 @@ public final class StatusViews {
     }
 
     /** What the recovery phase waits for. */
-    public record RecoveryPhaseView(long sinceMillis, List<String> waitsFor, String detail) {
+    public record RecoveryPhaseView(long sinceMillis, List<String> waitsFor, String detail, List<String> missingNodes) {
 
-        static @Nullable RecoveryPhaseView of(RecoveryPhase.State state) {
+        static @Nullable RecoveryPhaseView of(RecoveryPhase.State state, Mempools mempools) {
             List<String> codes =
                     state.waits().stream().sorted().map(RecoveryWait::code).toList();
             return codes.isEmpty()
                     ? null
-                    : new RecoveryPhaseView(state.sinceMillis(), codes, RecoveryWait.describe(state.waits()));
+                    : new RecoveryPhaseView(
+                            state.sinceMillis(),
+                            codes,
+                            RecoveryWait.describe(state.waits()) + mempools.advice(),
+                            mempools.missingNodes());
         }
     }
 
@@ -68,7 +73,10 @@ public final class StatusViews {
     public record LostPeriodView(long lostFromMillis, long lostUntilMillis, String step) {
 
         static LostPeriodView of(LostPeriod lost) {
-            return new LostPeriodView(lost.fromMillis(), lost.untilMillis(), lost.describe() + ". `rensa wallet review` shows what to check.");
+            return new LostPeriodView(
+                    lost.fromMillis(),
+                    lost.untilMillis(),
+                    lost.describe() + ". `rensa wallet review` shows what to check.");
         }
     }
 

@@ -1,16 +1,16 @@
 package dev.rensa.wallet.api.caller;
 
-import io.quarkus.vertx.http.runtime.security.QuarkusHttpUser;
-import dev.rensa.wallet.access.KeyRing;
 import dev.rensa.service.origin.RequestOrigin;
 import dev.rensa.service.origin.SignInProxy;
 import dev.rensa.wallet.access.Actor;
 import dev.rensa.wallet.access.ApiKey;
+import dev.rensa.wallet.access.KeyRing;
 import dev.rensa.wallet.access.Role;
 import dev.rensa.wallet.access.WalletScope;
 import io.quarkus.security.identity.CurrentIdentityAssociation;
 import io.quarkus.security.identity.SecurityIdentity;
 import io.quarkus.vertx.http.runtime.CurrentVertxRequest;
+import io.quarkus.vertx.http.runtime.security.QuarkusHttpUser;
 import io.vertx.ext.web.RoutingContext;
 import jakarta.inject.Singleton;
 import java.time.Clock;

@@ -13,6 +13,7 @@ import dev.rensa.wallet.transfer.recovery.RecoveryNeeds;
 import dev.rensa.wallet.webhook.Delivery;
 import dev.rensa.wallet.webhook.Dispatcher;
 import dev.rensa.wallet.webhook.Webhook;
+import dev.rensa.wallet.webhook.WebhookHost;
 import dev.rensa.wallet.webhook.Webhooks;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.annotation.security.RolesAllowed;
@@ -115,7 +116,7 @@ public class WebhookResource {
                 actor,
                 "webhook-created",
                 "webhook " + created.webhook().id() + " to "
-                        + created.webhook().url().getHost());
+                        + WebhookHost.nameIn(created.webhook().url()));
         return Response.status(Response.Status.CREATED)
                 .entity(view(created.webhook(), created.secret().text()))
                 .build();
@@ -195,7 +196,7 @@ public class WebhookResource {
         audit.apply(
                 caller.actor(),
                 "webhook-changed",
-                "webhook " + webhookId + " to " + url.getHost(),
+                "webhook " + webhookId + " to " + WebhookHost.nameIn(url),
                 () -> webhooks.changeUrl(webhook, url));
         return view(find(webhookId), null);
     }
@@ -247,17 +248,13 @@ public class WebhookResource {
         try {
             URI url = new URI(text == null ? "" : text);
             boolean isWeb = "http".equals(url.getScheme()) || "https".equals(url.getScheme());
-            if (isWeb
-                    && url.getHost() == null
-                    && String.valueOf(url.getAuthority()).contains("_")) {
-                throw ProblemException.malformed(
-                        "the host of `url` has an underscore, which a host name must not have:"
-                                + " give the receiver a name with hyphens, such as a network alias in Docker Compose, or use its IP address");
+            if ("https".equals(url.getScheme()) && WebhookHost.nameIn(url).contains("_")) {
+                throw ProblemException.malformed("the host of `url` has an underscore, which a certificate cannot name:"
+                        + " give the receiver a name with hyphens, or use http");
             }
             if (!isWeb
-                    || url.getHost() == null
+                    || WebhookHost.of(url).isEmpty()
                     || url.getUserInfo() != null
-                    || url.getPort() > Webhook.MAX_PORT
                     || url.toString().length() > Webhook.MAX_URL_LENGTH
                     || !StandardCharsets.US_ASCII.newEncoder().canEncode(url.toString())) {
                 throw malformedUrl();
@@ -265,7 +262,7 @@ public class WebhookResource {
             if (!webhooks.allows(url)) {
                 throw new ProblemException(
                         WalletProblem.HOST_NOT_ALLOWED,
-                        "the host " + url.getHost()
+                        "the host " + WebhookHost.nameIn(url)
                                 + " is not allowed: the operator must add it to rensa.wallet.webhooks.allowed-hosts");
             }
             return url;

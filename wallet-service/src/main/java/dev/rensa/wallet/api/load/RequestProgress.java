@@ -112,7 +112,19 @@ public final class RequestProgress {
                 .removeIf(each -> each.lastMillis() - each.firstMillis() < Progress.PATIENCE.toMillis()
                         || now >= each.reportUntilMillis());
         Map<String, Wait> causes = new HashMap<>();
-        failing.forEach((key, failures) -> causes.put(key, failures.cause()));
+        failing.forEach((key, failures) -> {
+            if (now - failures.lastMillis() < MIN_REPORT_MILLIS) {
+                causes.put(key, failures.cause());
+            }
+        });
+        if (causes.isEmpty()) {
+            failing.forEach((key, failures) -> causes.put(
+                    key,
+                    new Wait(
+                            Dependency.REQUEST,
+                            "no request has come since this one: "
+                                    + failures.cause().detail())));
+        }
         task.setBacklog(
                 causes, key -> now - Objects.requireNonNull(failing.get(key)).firstMillis());
     }

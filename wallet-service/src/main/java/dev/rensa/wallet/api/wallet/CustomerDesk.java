@@ -1,8 +1,8 @@
 package dev.rensa.wallet.api.wallet;
 
-import dev.rensa.wallet.key.WalletName;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.wallet.key.WalletId;
+import dev.rensa.wallet.key.WalletName;
 import jakarta.ws.rs.core.Response;
 
 /** The wallets of customers. They share their routes with other wallets, and the shop keeps them. */

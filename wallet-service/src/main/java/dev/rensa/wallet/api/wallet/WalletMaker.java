@@ -1,11 +1,10 @@
 package dev.rensa.wallet.api.wallet;
 
-import dev.rensa.wallet.seed.NewWallets;
-import dev.rensa.wallet.api.caller.Caller;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.mnemonic.Mnemonic;
 import dev.rensa.service.http.ProblemException;
 import dev.rensa.wallet.access.KeyExport;
+import dev.rensa.wallet.api.caller.Caller;
 import dev.rensa.wallet.api.common.RequestReader;
 import dev.rensa.wallet.key.Account;
 import dev.rensa.wallet.key.Wallet;
@@ -14,6 +13,7 @@ import dev.rensa.wallet.key.WalletName;
 import dev.rensa.wallet.key.WalletQuery;
 import dev.rensa.wallet.key.Wallets;
 import dev.rensa.wallet.problem.WalletProblem;
+import dev.rensa.wallet.seed.NewWallets;
 import jakarta.ws.rs.core.Response;
 import java.util.Arrays;
 import java.util.List;
@@ -34,7 +34,13 @@ final class WalletMaker {
     private final WalletPresenter presenter;
     private final KeyExport export;
 
-    WalletMaker(Wallets wallets, NewWallets fresh, CustomerDesk customers, WalletPresenter presenter, KeyExport export, Caller caller) {
+    WalletMaker(
+            Wallets wallets,
+            NewWallets fresh,
+            CustomerDesk customers,
+            WalletPresenter presenter,
+            KeyExport export,
+            Caller caller) {
         this.fresh = fresh;
         this.caller = caller;
         this.export = export;

@@ -4,7 +4,6 @@ import static dev.rensa.wallet.transfer.recovery.RecoveryNeed.COMPLETE_HISTORY;
 import static dev.rensa.wallet.transfer.recovery.RecoveryNeed.NEXT_NONCE;
 import static dev.rensa.wallet.transfer.recovery.RecoveryNeed.REFUSAL;
 
-import dev.rensa.wallet.seed.NewWallets;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.service.http.ProblemException;
 import dev.rensa.service.node.NodeUnavailableException;
@@ -28,6 +27,7 @@ import dev.rensa.wallet.node.Network;
 import dev.rensa.wallet.node.Nodes;
 import dev.rensa.wallet.problem.WalletProblem;
 import dev.rensa.wallet.received.ReceivedStore;
+import dev.rensa.wallet.seed.NewWallets;
 import dev.rensa.wallet.transfer.recovery.RecoveryNeeds;
 import io.quarkus.vertx.http.Compressed;
 import io.smallrye.common.annotation.RunOnVirtualThread;
@@ -147,9 +147,9 @@ public class WalletResource {
                             if (body.mnemonic() != null) {
                                 received.requestAccountSearch(wallet.id());
                             }
-                                                            nodes.network()
-                                        .map(Network::hash)
-                                        .ifPresentOrElse(received::requestSearch, received::requestSearches);
+                            nodes.network()
+                                    .map(Network::hash)
+                                    .ifPresentOrElse(received::requestSearch, received::requestSearches);
                         }));
     }
 

@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Finds sales and refunds for the search by idempotency key. */
 @Singleton
@@ -44,7 +45,21 @@ final class KeyedSales implements TillRequests {
                     .filter(refund -> concerns(sale, refund.step(), among))
                     .ifPresent(refund -> found.add(view("refund", refund.id(), refund.step(), sale)));
         }
+        sales.undoneWithKey(key)
+                .forEach((id, shown) -> sales.find(id)
+                        .filter(sale -> sale.terms().network().equals(network)
+                                && sale.refundWithKey(key).isEmpty())
+                        .ifPresent(sale -> (sale.cancelled() ? Optional.of(sale.cancellation()) : sale.refund(shown))
+                                .filter(refund -> concerns(sale, refund.step(), among))
+                                .ifPresent(refund -> found.add(view("refund", refund.id(), refund.step(), sale)))));
         return found;
+    }
+
+    /** Lets the search find a request to undo a sale, unless the refund of its answer has its key already. */
+    void noteUndoing(Sale sale, @Nullable String key, String refund) {
+        if (key != null && sale.refundWithKey(key).isEmpty()) {
+            sales.noteUndoKey(sale.terms().id(), key, refund);
+        }
     }
 
     private boolean concerns(Sale sale, SaleStep ofIssuer, List<String> among) {

@@ -84,6 +84,7 @@ public class SaleResource {
     private final SaleProgress progress;
     private final TillRefunds refunds;
     private final Cancellations cancellations;
+    private final KeyedSales keyed;
     private final SellerLookup sellers;
     private final SalePresenter presenter;
     private final Waits waits;
@@ -99,6 +100,7 @@ public class SaleResource {
             SaleProgress progress,
             TillRefunds refunds,
             Cancellations cancellations,
+            KeyedSales keyed,
             SellerLookup sellers,
             SalePresenter presenter,
             Waits waits,
@@ -112,6 +114,7 @@ public class SaleResource {
         this.progress = progress;
         this.refunds = refunds;
         this.cancellations = cancellations;
+        this.keyed = keyed;
         this.sellers = sellers;
         this.presenter = presenter;
         this.waits = waits;
@@ -326,6 +329,7 @@ public class SaleResource {
         if (cancelled.isPresent()) {
             // The cashier must know at once that the sale is ended. Only a repetition waits for the ledger.
             boolean repeated = found.cancelled();
+            keyed.noteUndoing(found, key, cancelled.get().cancellation().id());
             return () -> {
                 SaleViews.SaleView view = presenter.sale(repeated ? follow(request, found) : cancelled.get(), false);
                 return accepted(
@@ -333,6 +337,7 @@ public class SaleResource {
             };
         }
         TillRefunds.Refunded refunded = refunds.refund(seller, found.terms().id(), part, key);
+        keyed.noteUndoing(refunded.sale(), key, refunded.id());
         return () -> {
             Sale sale = follow(request, refunded.sale());
             return accepted(

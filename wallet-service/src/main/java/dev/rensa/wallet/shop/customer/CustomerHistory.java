@@ -1,6 +1,5 @@
 package dev.rensa.wallet.shop.customer;
 
-import dev.rensa.wallet.node.UsedAccounts;
 import dev.rensa.protocol.address.Address;
 import dev.rensa.protocol.api.AccountView;
 import dev.rensa.protocol.block.Block;
@@ -16,6 +15,7 @@ import dev.rensa.wallet.node.CanonicalChain;
 import dev.rensa.wallet.node.Network;
 import dev.rensa.wallet.node.Nodes;
 import dev.rensa.wallet.node.UnknownHistoryException;
+import dev.rensa.wallet.node.UsedAccounts;
 import dev.rensa.wallet.received.ReceivedPayment;
 import dev.rensa.wallet.received.ReceivedStore;
 import dev.rensa.wallet.transfer.ChainStore;
@@ -27,6 +27,7 @@ import jakarta.inject.Singleton;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.TreeSet;
@@ -98,7 +99,10 @@ public final class CustomerHistory {
     void record(Past past) {
         Block first = past.first();
         if (first != null) {
-            forgotten.add(past.sent(), Divergence.ahead(past.network(), List.of(first), past.sent(), clock.millis()));
+            forgotten.add(
+                    past.sent(),
+                    Map.of(),
+                    Divergence.ahead(past.network(), List.of(first), past.sent(), clock.millis()));
         }
         forgotten.examineAgain(past.account());
         received.requestSearch(past.network());

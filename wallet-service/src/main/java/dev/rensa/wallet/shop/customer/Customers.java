@@ -1,20 +1,19 @@
 package dev.rensa.wallet.shop.customer;
 
-import java.util.stream.Stream;
-import java.util.function.IntFunction;
-import dev.rensa.wallet.seed.NewWallets;
-import dev.rensa.wallet.seed.Generations.Generation;
-import dev.rensa.wallet.seed.Generations;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.wallet.access.AuditLog;
 import dev.rensa.wallet.key.Wallet;
 import dev.rensa.wallet.key.WalletExistsException;
-import dev.rensa.wallet.key.WalletId;
 import dev.rensa.wallet.key.WalletName;
 import dev.rensa.wallet.key.Wallets;
+import dev.rensa.wallet.seed.Generations;
+import dev.rensa.wallet.seed.Generations.Generation;
+import dev.rensa.wallet.seed.NewWallets;
 import dev.rensa.wallet.shop.card.CardStore;
 import jakarta.inject.Singleton;
 import java.util.Optional;
+import java.util.function.IntFunction;
+import java.util.stream.Stream;
 
 /** Creates the wallets of customers, and brings back those that the database has lost. Thread-safe. */
 @Singleton
@@ -29,7 +28,13 @@ public final class Customers {
     private final Generations generations;
     private final AuditLog audit;
 
-    public Customers(Wallets wallets, CardStore cards, CustomerHistory history, NewWallets others, Generations generations, AuditLog audit) {
+    public Customers(
+            Wallets wallets,
+            CardStore cards,
+            CustomerHistory history,
+            NewWallets others,
+            Generations generations,
+            AuditLog audit) {
         this.others = others;
         this.generations = generations;
         this.wallets = wallets;

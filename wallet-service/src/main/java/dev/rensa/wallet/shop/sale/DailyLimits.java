@@ -4,9 +4,12 @@ import dev.rensa.protocol.asset.AssetDefinition;
 import dev.rensa.protocol.asset.Day;
 import dev.rensa.wallet.problem.WalletProblem;
 import dev.rensa.wallet.transfer.TransferRefusedException;
+import dev.rensa.wallet.transfer.Transition;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.function.ObjIntConsumer;
 
 /** What one request uses of a till's daily limits. What fails, or is undone on the sale's day, is free again. */
@@ -34,6 +37,29 @@ final class DailyLimits {
     /** Undoing a sale of the same day is not limited, because that sale has counted. */
     DailyLimits ofRefund(Sale.Terms sale, long refunded, long takenBack) {
         return sale.day().equals(day) ? this : claim(LimitKind.REFUND, refunded).claim(LimitKind.REVOKE, takenBack);
+    }
+
+    /**
+     * What a refund from the ledger uses of the limits of its sale's till. The ledger does not show whether that till or
+     * an administrator has ordered it.
+     *
+     * @param memo empty if no till's request has caused it
+     */
+    static Map<SaleStore.Tally, Long> ofForgotten(Sale sale, SaleRefund found, Optional<RefundMemo> memo) {
+        Sale.Terms terms = sale.terms();
+        Seller till = new Seller(terms.shop(), terms.till(), List.of(), Transition.WALLET);
+        boolean isUncounted = memo.filter(it -> !it.settles())
+                .filter(it -> sale.refund(it.id())
+                        .filter(request -> request.origin().forgottenTransaction() == null)
+                        .isEmpty())
+                .isPresent();
+        return isUncounted && till.isTill() && !terms.day().equals(found.day())
+                ? Map.of(
+                        new SaleStore.Tally(till, terms.asset(), found.day(), LimitKind.REFUND),
+                        found.refunded(),
+                        new SaleStore.Tally(till, terms.asset(), found.day(), LimitKind.REVOKE),
+                        found.takenBack() + Math.max(0, found.owed()))
+                : Map.of();
     }
 
     /** Refuses early, because a refusal in the writer's commit makes the writer reload its state. */

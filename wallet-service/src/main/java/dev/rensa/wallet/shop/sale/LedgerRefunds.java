@@ -139,7 +139,10 @@ public final class LedgerRefunds {
             accounts.forEach(account -> bySale.putAll(store.refunds(holding.in(account))));
             SaleRefund refund = forgottenRefund.of(sale, own, accounts, shiftFor(bySale, sale, own));
             if (refund.refunded() > 0 || refund.takenBack() > 0 || refund.kept() > 0) {
-                store.add(holding, null, List.of(new Addition(sale, refund)));
+                Addition found = new Addition(sale, refund);
+                sales.useWith(
+                        DailyLimits.ofForgotten(sale, refund, forgottenRefund.memo(sale, own.ids())),
+                        () -> store.add(holding, null, List.of(found)));
                 sale = sale.with(refund);
             }
         }

@@ -7,6 +7,7 @@ import dev.rensa.wallet.key.WalletId;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferId;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -43,6 +44,15 @@ public interface SaleStore {
 
     /** The sales that have a refund with an idempotency key. */
     List<Sale> withRefundKey(BlockHash network, String key);
+
+    /** Counts amounts in the transaction of some writes, whatever the limits are. */
+    void useWith(Map<Tally, Long> units, Runnable writes);
+
+    /** Remembers the key of a request that has no refund of its own, with the refund that its answer has shown. */
+    void noteUndoKey(String id, String key, String refund);
+
+    /** The refunds that {@link #noteUndoKey} has stored for a key, by the ids of their sales. */
+    Map<String, String> undoneWithKey(String key);
 
     /** Records the transfer that gives the earned points. If the sale was cancelled, they are taken back. */
     void earn(String id, TransferId transfer);

@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -113,6 +114,27 @@ SELECT shop FROM shops WHERE shop IS NOT NULL""", row -> Sale.id(network, Public
                 .flatMap(id -> find(id).stream())
                 .filter(sale -> sale.terms().network().equals(network))
                 .toList();
+    }
+
+    @Override
+    public void noteUndoKey(String id, String key, String refund) {
+        database.update(
+                Sql.insert("sale_undo_key", "key_hash, sale_id, refund_id")
+                        + " ON CONFLICT (key_hash, sale_id) DO UPDATE SET refund_id = excluded.refund_id",
+                SaleRefund.endOfId(key),
+                id,
+                refund);
+    }
+
+    @Override
+    public Map<String, String> undoneWithKey(String key) {
+        return database
+                .query(
+                        "SELECT sale_id, refund_id FROM sale_undo_key WHERE key_hash = ?",
+                        row -> Map.entry(row.getString(1), row.getString(2)),
+                        SaleRefund.endOfId(key))
+                .stream()
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
     }
 
     private List<SaleRefund> refundsOf(String id) {
@@ -239,6 +261,15 @@ SELECT shop FROM shops WHERE shop IS NOT NULL""", row -> Sale.id(network, Public
             long room = use.limit() - use.units();
             return Sql.values(key(use.tally()), use.units(), room, room);
         })));
+    }
+
+    @Override
+    public void useWith(Map<Tally, Long> units, Runnable writes) {
+        database.inTransaction(() -> {
+            writes.run();
+            units.forEach((tally, amount) -> use(tally, amount, Long.MAX_VALUE));
+            return true;
+        });
     }
 
     private static List<Object> key(Tally tally) {

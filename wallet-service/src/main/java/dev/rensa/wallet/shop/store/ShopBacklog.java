@@ -77,7 +77,9 @@ public final class ShopBacklog {
                 .toList();
     }
 
-    public void report(BlockHash network) {
+    /** Without a usable node, every row waits for one. */
+    public void report(BlockHash network, boolean hasNode) {
+        Dependency dependency = hasNode ? Dependency.LEDGER : Dependency.NODES;
         Map<String, Map<String, Wait>> byTask = new HashMap<>();
         for (Queue queue : QUEUES) {
             Map<String, Wait> backlog = byTask.computeIfAbsent(queue.task(), _ -> new HashMap<>());
@@ -85,14 +87,14 @@ public final class ShopBacklog {
                             "SELECT " + queue.subject() + ", " + queue.reason() + " FROM " + queue.table() + " WHERE "
                                     + queue.due() + " IS NOT NULL AND " + queue.network() + " = ? ORDER BY 1 LIMIT "
                                     + MAX_WATCHED,
-                            row -> Map.entry(row.getString(1), waitOf(row.getString(1), row.getString(2))),
+                            row -> Map.entry(row.getString(1), waitOf(dependency, row.getString(1), row.getString(2))),
                             network.toHex())
                     .forEach(row -> backlog.put(row.getKey(), row.getValue()));
         }
         byTask.forEach((task, backlog) -> progress.task(task).setBacklog(backlog));
     }
 
-    private static Wait waitOf(String subject, @Nullable String reason) {
-        return new Wait(Dependency.LEDGER, subject + " is unfinished" + (reason == null ? "" : " (" + reason + ")"));
+    private static Wait waitOf(Dependency dependency, String subject, @Nullable String reason) {
+        return new Wait(dependency, subject + " is unfinished" + (reason == null ? "" : " (" + reason + ")"));
     }
 }

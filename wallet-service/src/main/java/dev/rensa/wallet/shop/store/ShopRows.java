@@ -40,7 +40,7 @@ public final class ShopRows implements StoreListener {
     /** A credit makes the debts of its account due. An account that is in use again leaves its recoveries behind. */
     @Override
     public void blocksRead(Sql sql, BlockHash network, BlockEffects effects) throws SQLException {
-        ForgottenEarningRows.ofForgotten(sql, network, effects.forgotten());
+        ForgottenEarningRows.ofForgotten(sql, network, effects.forgotten().transactions());
         for (List<String> keys :
                 Sql.chunks(effects.credited().stream().map(PublicKey::toHex).toList())) {
             sql.update(

@@ -77,6 +77,31 @@ public final class SpentSums {
         }
     }
 
+    /** Counts an amount that no limit can refuse. A name that is counted already changes nothing. */
+    void insert(String name, @Nullable AssetId asset, long amount, long atMillis) throws SQLException {
+        int added = sql.update(
+                Sql.insert("policy_spend", "id, wallet_id, at, cost, asset, units, holders")
+                        + " ON CONFLICT (id) DO NOTHING",
+                name,
+                wallet,
+                atMillis,
+                asset == null ? amount : 0L,
+                asset == null ? null : asset.toHex(),
+                asset == null ? null : Long.valueOf(amount),
+                1);
+        add(asset, added * amount);
+    }
+
+    /** Subtracts an amount from what is counted under a name, down to 0. */
+    void subtract(String name, @Nullable AssetId asset, long amount) throws SQLException {
+        String column = asset == null ? "cost" : "units";
+        long less = Math.min(amount, sql.number("SELECT " + column + " FROM policy_spend WHERE id = ?", name));
+        if (less > 0) {
+            sql.update("UPDATE policy_spend SET " + column + " = " + column + " - ? WHERE id = ?", less, name);
+            add(asset, -less);
+        }
+    }
+
     public long of(@Nullable AssetId asset) {
         return sums.getOrDefault(name(asset), 0L);
     }

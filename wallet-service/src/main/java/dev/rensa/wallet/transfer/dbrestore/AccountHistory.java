@@ -105,5 +105,6 @@ final class AccountHistory implements NonceHistory {
     @Override
     public void blocksSkipped() {
         store.setReleased(network.hash(), null);
+        store.restartSearches(network.hash());
     }
 }

@@ -1,11 +1,11 @@
 package dev.rensa.wallet.transfer.dbrestore;
 
-import dev.rensa.wallet.transfer.recovery.RestoreReview;
 import dev.rensa.protocol.api.AccountView;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.wallet.transfer.ChainStore;
 import dev.rensa.wallet.transfer.Transfer;
+import dev.rensa.wallet.transfer.recovery.RestoreReview;
 import dev.rensa.wallet.transfer.tracking.Tracker;
 import dev.rensa.wallet.transfer.writer.AccountQueue;
 import dev.rensa.wallet.transfer.writer.ExclusiveWork;
@@ -120,6 +120,11 @@ public final class BackupRestore {
         });
     }
 
+    /** Ends the wait for own nodes that do not report after a rollback. Returns false if no rollback is open. */
+    public boolean skipMissingNodes() {
+        return store.skipMissingNodes();
+    }
+
     /** Lets accounts pay although their earlier transactions are missing. Returns the number of waiting transfers. */
     private int releaseAccounts(WriterState state, BlockHash network) {
         int waiting = store.waitingFor(network, Transfer.UNEXPLAINED_NONCES);
@@ -132,6 +137,8 @@ public final class BackupRestore {
     private boolean isExplained(WriterState state, PublicKey sender, AccountView view) {
         AccountQueue queue = state.open().queue(sender);
         state.nonceSync().apply(sender, view);
-        return chainStore.covers(state.journal().network(), view) && !queue.hasForeignPending(view);
+        return chainStore.covers(state.journal().network(), view)
+                && !queue.hasForeignPending(view)
+                && view.nextNonce() >= state.phase().mempools().nextNonceOf(sender);
     }
 }

@@ -70,6 +70,10 @@ public final class DatabaseRecovery implements ForgottenPayments.Factory {
         return new AccountHistory(network, nodes, store, search, writer);
     }
 
+    public MempoolCheck mempoolCheck(Nodes nodes, Clock clock) {
+        return new MempoolCheck(store, chainStore, transfers, nodes, phase, clock);
+    }
+
     /** The latest disagreement between database and ledger that the writer has loaded. For the writer thread. */
     public Optional<DivergenceNotice> lastDivergence() {
         return index.lastDivergence();

@@ -95,9 +95,32 @@ final class ForgottenCheck implements ForgottenPayments {
 
     private boolean mayRefuse(PublicKey sender, AccountView view) {
         return phase.allows(RecoveryNeed.REFUSAL)
-                && (leases.holds(sender)
-                        ? journal.open().queue(sender).isReconciled()
-                        : !chainStore.isBehind(journal.network(), sender, view));
+                && (leases.holds(sender) ? isReconciled(sender) : isStored(sender, view));
+    }
+
+    /** The queue learns the reports of the own nodes only with its next view. */
+    private boolean isReconciled(PublicKey sender) {
+        return journal.open().queue(sender).isReconciled() && !awaitsMempools(sender);
+    }
+
+    private boolean awaitsMempools(PublicKey sender) {
+        return journal.open().queue(sender).explainedBelow() < phase.mempools().nextNonceOf(sender);
+    }
+
+    /** The same for an account that another replica serves. */
+    private boolean isStored(PublicKey sender, AccountView view) {
+        return view.nextNonce() >= phase.mempools().nextNonceOf(sender)
+                && !chainStore.isBehind(journal.network(), sender, view);
+    }
+
+    @Override
+    public boolean knowsAllTransactions(PublicKey sender, AccountView view) {
+        if (!leases.holds(sender)) {
+            return isStored(sender, view);
+        }
+        journal.open().queue(sender).use(journal.now());
+        nonceSync.apply(sender, view);
+        return isReconciled(sender);
     }
 
     @Override
@@ -142,8 +165,8 @@ final class ForgottenCheck implements ForgottenPayments {
         if (isServedHere) {
             nonceSync.apply(sender, view);
         }
-        if (!isServedHere || !journal.open().queue(sender).isReconciled()) {
-            phase.requireNow(!chainStore.isBehind(journal.network(), sender, view));
+        if (!isServedHere || !isReconciled(sender)) {
+            phase.requireNow(isStored(sender, view));
             refresh();
         }
         return recognition.forgotten(sender, recipient);
@@ -173,8 +196,7 @@ final class ForgottenCheck implements ForgottenPayments {
             return phase.allows(RecoveryNeed.COMPLETE_HISTORY)
                     || phase.state().waits().contains(RecoveryWait.OLD_BLOCKS);
         }
-        return phase.allows(RecoveryNeed.COMPLETE_HISTORY)
-                && journal.open().queue(transfer.sender()).isReconciled();
+        return phase.allows(RecoveryNeed.COMPLETE_HISTORY) && isReconciled(transfer.sender());
     }
 
     /** While the wallet may lack the newest blocks, an account signs only the nonce after its last mined nonce. */
@@ -184,6 +206,7 @@ final class ForgottenCheck implements ForgottenPayments {
         return !phase.allows(RecoveryNeed.NEXT_NONCE)
                 || (!phase.allows(RecoveryNeed.COMPLETE_HISTORY) && queue.hasUnminedBeforeNext())
                 || phase.state().debtors().contains(transfer.sender())
+                || awaitsMempools(transfer.sender())
                 || queue.firstBlocked()
                         .filter(first -> !first.id().equals(transfer.id()))
                         .isPresent();

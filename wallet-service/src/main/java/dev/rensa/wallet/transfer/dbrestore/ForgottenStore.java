@@ -11,6 +11,7 @@ import dev.rensa.wallet.transfer.Transfer;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -45,8 +46,12 @@ public interface ForgottenStore {
     /** The senders of forgotten transactions. */
     List<Account> senders(BlockHash network);
 
-    /** Adds forgotten transactions of older blocks. */
-    void add(List<Transaction> transactions, Divergence divergence);
+    /**
+     * Adds forgotten transactions of older blocks.
+     *
+     * @param blockMillis the times of their blocks. A transaction without one counts against no daily limit
+     */
+    void add(List<Transaction> transactions, Map<TransactionId, Long> blockMillis, Divergence divergence);
 
     List<TransactionId> idsOf(BlockHash network, PublicKey sender, int limit);
 
@@ -72,4 +77,38 @@ public interface ForgottenStore {
 
     /** The number of unsigned transfers of all replicas that wait for a reason. */
     int waitingFor(BlockHash network, String reasonCode);
+
+    /** The highest block that the search for a nonce has not read. Empty if no such search is under way. */
+    Optional<Long> searchPosition(BlockHash network, PublicKey sender, long nonce);
+
+    void setSearchPosition(BlockHash network, PublicKey sender, long nonce, long height);
+
+    /** Ends a sender's searches up to a nonce. */
+    void endSearches(BlockHash network, PublicKey sender, long nonce);
+
+    /** Lets all searches begin again at the newest block. */
+    void restartSearches(BlockHash network);
+
+    /**
+     * A rollback of the database whose pending transactions are not settled.
+     *
+     * @param skipsMissingNodes whether the operator has given up the own nodes that do not report
+     */
+    record Rollback(long number, boolean skipsMissingNodes) {}
+
+    Optional<Rollback> openRollback();
+
+    /** Does nothing if a later rollback was noticed since. */
+    void endRollback(Rollback rollback);
+
+    /** Gives up the missing nodes of the open rollback. Returns false if there is none. */
+    boolean skipMissingNodes();
+
+    /** The names of the own nodes that DNS has listed lately. */
+    Set<String> ownNodeNames(BlockHash network);
+
+    void setOwnNodeNames(BlockHash network, Set<String> names);
+
+    /** Those of the accounts from which this wallet can pay. */
+    Set<PublicKey> payersAmong(Set<PublicKey> accounts);
 }

@@ -4,6 +4,7 @@ import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.block.BlockHeader;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.protocol.crypto.TransactionId;
 import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.wallet.node.CanonicalChain;
 import dev.rensa.wallet.node.RunOfBlocks;
@@ -20,10 +21,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.stream.Collectors;
 
 /**
  * Reads the chain backwards to find the transaction that has used a nonce. The wallet searches after an import of keys,
- * and after it has skipped blocks. The search stores each forgotten transaction of the sender that it passes.
+ * and after it has skipped blocks. The search stores each forgotten transaction of the sender that it passes, and its
+ * position, so that it goes on after a restart.
  *
  * <p>The blocks are read in the background, so that new blocks do not wait. The tracker thread owns this object and
  * stores the results, so that no write can cross a restore.
@@ -70,9 +73,6 @@ final class NonceSearch {
     private final Clock clock;
     private final RunOfBlocks.Reader reader;
 
-    /** The highest block that is not searched yet. */
-    private final Map<Wanted, Long> positions = new HashMap<>();
-
     private final Map<Wanted, CompletableFuture<Read>> reads = new HashMap<>();
     private final BackgroundQueue background;
     private int begun;
@@ -92,9 +92,9 @@ final class NonceSearch {
         stored = 0;
     }
 
-    /** Ends the searches of all other senders. */
+    /** Drops the reads of all other senders. Their stored positions stay. */
     void retain(List<PublicKey> senders) {
-        positions.keySet().removeIf(each -> !senders.contains(each.sender()));
+
         reads.keySet().removeIf(each -> !senders.contains(each.sender()));
     }
 
@@ -107,7 +107,8 @@ final class NonceSearch {
         Wanted wanted = new Wanted(sender, nonce);
         while (true) {
             if (!reads.containsKey(wanted) && hasRoom()) {
-                long last = Math.min(highest, positions.getOrDefault(wanted, highest));
+                long last = Math.min(
+                        highest, store.searchPosition(network, sender, nonce).orElse(highest));
                 CanonicalChain own = chain.copy();
                 begun++;
                 reads.put(wanted, background.add(() -> readBack(wanted, own, last)));
@@ -124,10 +125,10 @@ final class NonceSearch {
                 return Optional.empty();
             }
             if (read.endsSearch()) {
-                positions.remove(wanted);
+                store.endSearches(network, sender, nonce);
                 return read.latest().filter(each -> each.nonce() == nonce);
             }
-            positions.put(wanted, read.lowest() - 1);
+            store.setSearchPosition(network, sender, nonce, read.lowest() - 1);
         }
     }
 
@@ -147,7 +148,11 @@ final class NonceSearch {
         if (!forgotten.isEmpty()) {
             BlockHeader first =
                     some.get(transactions.indexOf(forgotten.getFirst())).block();
-            store.add(forgotten, Divergence.ahead(network, first, forgotten, clock.millis()));
+            Map<TransactionId, Long> times = some.stream()
+                    .collect(Collectors.toMap(
+                            each -> each.transaction().id(),
+                            each -> each.block().timestampMillis()));
+            store.add(forgotten, times, Divergence.ahead(network, first, forgotten, clock.millis()));
         }
         some.clear();
     }

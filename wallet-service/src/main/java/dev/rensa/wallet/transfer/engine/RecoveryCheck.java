@@ -8,6 +8,7 @@ import dev.rensa.wallet.transfer.RequestMatcher;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferStore;
 import dev.rensa.wallet.transfer.dbrestore.BlockTrigger;
+import dev.rensa.wallet.transfer.dbrestore.MempoolCheck;
 import dev.rensa.wallet.transfer.ledgerrestore.ReplayOrder;
 import dev.rensa.wallet.transfer.recovery.RecoveryPhase;
 import dev.rensa.wallet.transfer.recovery.RecoveryWait;
@@ -25,6 +26,7 @@ final class RecoveryCheck {
     private static final long UNKNOWN = Long.MAX_VALUE;
 
     private final BlockTrigger trigger;
+    private final MempoolCheck mempools;
     private final RecoveryPhase phase;
     private final Nodes nodes;
     private final TransferStore transfers;
@@ -81,7 +83,9 @@ final class RecoveryCheck {
             TransferStore transfers,
             ChainStore store,
             RequestMatcher matcher,
-            BlockTrigger trigger) {
+            BlockTrigger trigger,
+            MempoolCheck mempools) {
+        this.mempools = mempools;
         this.trigger = trigger;
         this.phase = phase;
         this.nodes = nodes;
@@ -116,6 +120,11 @@ final class RecoveryCheck {
         BlockHash network = round.network().hash();
         boolean wasRead = generation.isRead;
         Set<RecoveryWait> waits = blockWaits(round);
+        // Unread blocks hold all accounts anyway, and a reading of the mempools would be outdated after them.
+        boolean isReading = waits.contains(RecoveryWait.BLOCKS) || waits.contains(RecoveryWait.OLD_BLOCKS);
+        if (!isReading && mempools.holdsAllAccounts(before, round.network())) {
+            waits.add(RecoveryWait.OWN_NODES);
+        }
         long earlier = unexamined.size;
         unexamined.set(matcher.unexamined(network));
         // What arrives after all old blocks comes from another program with the same keys, and may never end.

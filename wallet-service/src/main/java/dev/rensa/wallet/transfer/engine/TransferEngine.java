@@ -1,12 +1,11 @@
 package dev.rensa.wallet.transfer.engine;
 
-import dev.rensa.wallet.transfer.recovery.RestoreReview;
-import dev.rensa.wallet.transfer.recovery.LossStore;
 import dev.rensa.service.progress.Progress;
 import dev.rensa.wallet.key.Wallets;
 import dev.rensa.wallet.node.Nodes;
 import dev.rensa.wallet.received.ReceivedStore;
 import dev.rensa.wallet.transfer.ChainStore;
+import dev.rensa.wallet.transfer.Handicap;
 import dev.rensa.wallet.transfer.LeaseStore;
 import dev.rensa.wallet.transfer.PayoutStore;
 import dev.rensa.wallet.transfer.RequestLoad;
@@ -20,7 +19,9 @@ import dev.rensa.wallet.transfer.ledgerrestore.LedgerAdoption;
 import dev.rensa.wallet.transfer.ledgerrestore.LedgerGuard;
 import dev.rensa.wallet.transfer.ledgerrestore.LedgerStore;
 import dev.rensa.wallet.transfer.ledgerrestore.RenewedSales;
+import dev.rensa.wallet.transfer.recovery.LossStore;
 import dev.rensa.wallet.transfer.recovery.RecoveryPhase;
+import dev.rensa.wallet.transfer.recovery.RestoreReview;
 import dev.rensa.wallet.transfer.tracking.Tracker;
 import dev.rensa.wallet.transfer.tracking.TrackerRecovery;
 import dev.rensa.wallet.transfer.writer.FollowUpCommands;
@@ -92,6 +93,7 @@ public final class TransferEngine implements AutoCloseable {
                 outbox,
                 matcher,
                 phase,
+                () -> Handicap.of(nodes.usable().isEmpty(), wallets.isLocked()),
                 progress);
         this.outcomeCounts = new OutcomeCounts(writer);
         FollowUpCommands followUps = new FollowUpCommands(writer, outbox);
@@ -101,7 +103,8 @@ public final class TransferEngine implements AutoCloseable {
         this.trigger = new BlockTrigger(phase, writer, outbox, nodes);
         LedgerGuard guard = new LedgerGuard(chainStore, ledgerStore, settings.confirmations());
         nodes.require(guard);
-        RecoveryCheck check = new RecoveryCheck(phase, nodes, store, chainStore, matcher, trigger);
+        RecoveryCheck check = new RecoveryCheck(
+                phase, nodes, store, chainStore, matcher, trigger, database.mempoolCheck(nodes, clock));
         TrackerRecovery recovery =
                 new RecoveryWiring(check, database, guard, store, chainStore, ledgerStore, writer, nodes, clock);
         this.tracker =

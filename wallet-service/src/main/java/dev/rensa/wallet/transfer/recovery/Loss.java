@@ -11,7 +11,11 @@ import org.jspecify.annotations.Nullable;
  * @param confirmedAtMillis null until an administrator has confirmed the review
  */
 public record Loss(
-        Cause cause, long fromMillis, long untilMillis, boolean isCompared, @Nullable Long confirmedAtMillis) {
+        Cause cause,
+        long fromMillis,
+        long untilMillis,
+        boolean isCompared,
+        @Nullable Long confirmedAtMillis) {
 
     /** How the database went back. */
     public enum Cause {

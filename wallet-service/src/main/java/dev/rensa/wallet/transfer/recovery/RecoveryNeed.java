@@ -4,6 +4,7 @@ import static dev.rensa.wallet.transfer.recovery.RecoveryWait.BLOCKS;
 import static dev.rensa.wallet.transfer.recovery.RecoveryWait.NEW_BLOCK;
 import static dev.rensa.wallet.transfer.recovery.RecoveryWait.NODE;
 import static dev.rensa.wallet.transfer.recovery.RecoveryWait.OLD_BLOCKS;
+import static dev.rensa.wallet.transfer.recovery.RecoveryWait.OWN_NODES;
 import static dev.rensa.wallet.transfer.recovery.RecoveryWait.REPAYMENTS;
 import static dev.rensa.wallet.transfer.recovery.RecoveryWait.SALES;
 
@@ -35,11 +36,11 @@ public enum RecoveryNeed {
 
     private Set<RecoveryWait> obstacles() {
         return switch (this) {
-            case COMPLETE_HISTORY -> EnumSet.of(BLOCKS, OLD_BLOCKS, NEW_BLOCK);
+            case COMPLETE_HISTORY -> EnumSet.of(BLOCKS, OLD_BLOCKS, NEW_BLOCK, OWN_NODES);
             case SUBMISSION -> EnumSet.of(NODE, REPAYMENTS);
-            case NEXT_NONCE -> EnumSet.of(BLOCKS, OLD_BLOCKS, NODE, REPAYMENTS);
-            case REFUSAL -> EnumSet.of(BLOCKS, OLD_BLOCKS, NEW_BLOCK, NODE, REPAYMENTS);
-            case NOT_FOUND -> EnumSet.of(BLOCKS, OLD_BLOCKS, NEW_BLOCK, SALES);
+            case NEXT_NONCE -> EnumSet.of(BLOCKS, OLD_BLOCKS, NODE, REPAYMENTS, OWN_NODES);
+            case REFUSAL -> EnumSet.of(BLOCKS, OLD_BLOCKS, NEW_BLOCK, NODE, REPAYMENTS, OWN_NODES);
+            case NOT_FOUND -> EnumSet.of(BLOCKS, OLD_BLOCKS, NEW_BLOCK, SALES, OWN_NODES);
 
             case EVERYTHING -> EnumSet.allOf(RecoveryWait.class);
         };

@@ -6,6 +6,7 @@ import dev.rensa.wallet.transfer.LeaseStore;
 import dev.rensa.wallet.transfer.TransferRefusedException;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.EnumSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
@@ -28,6 +29,10 @@ public final class RecoveryPhase {
     private final Duration maxWait;
     private final Clock clock;
     private volatile State state;
+    private volatile Mempools mempools = Mempools.SETTLED;
+
+    /** The last generation that has met a rollback. The database cannot go back again within a generation. */
+    private volatile long rolledBackGeneration = -1;
 
     /**
      * The phase at one moment.
@@ -77,6 +82,34 @@ public final class RecoveryPhase {
             long since = state.waits().isEmpty() ? clock.millis() : state.sinceMillis();
             change(new State(state.generation(), since, Set.copyOf(waits), Set.copyOf(debtors)));
         }
+    }
+
+    public Mempools mempools() {
+        return mempools;
+    }
+
+    /** Takes the reports of the own nodes after a rollback. Call it before {@link #update} ends the wait for them. */
+    public synchronized void report(State before, Mempools reported) {
+        mempools = reported;
+        rolledBackGeneration = before.generation();
+    }
+
+    /** No rollback is open, so no account waits for the reports of the own nodes. */
+    public void settle() {
+        mempools = Mempools.SETTLED;
+    }
+
+    /** Whether further forgotten transactions show no new rollback. */
+    public boolean knowsRollback() {
+        return rolledBackGeneration == state.generation();
+    }
+
+    /** New blocks have shown a rollback. Signing stops at once, because the next round may come too late. */
+    public synchronized void noticeRollback() {
+        Set<RecoveryWait> waits = EnumSet.of(RecoveryWait.OWN_NODES);
+        waits.addAll(state.waits());
+        rolledBackGeneration = state.generation();
+        update(state, waits, state.debtors());
     }
 
     private void change(State next) {

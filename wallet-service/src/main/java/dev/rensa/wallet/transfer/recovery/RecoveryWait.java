@@ -11,7 +11,8 @@ public enum RecoveryWait {
     NEW_BLOCK("a new block, or an idle own node that is connected to a quorum of validators"),
     SALES("the sales that the ledger has and the database lacks"),
     NODE("a ready node with all blocks that it has read"),
-    REPAYMENTS("the payments that the ledger has lost");
+    REPAYMENTS("the payments that the ledger has lost"),
+    OWN_NODES("the pending transactions of all own nodes");
 
     private final String subject;
 

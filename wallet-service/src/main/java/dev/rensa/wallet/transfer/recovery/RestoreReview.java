@@ -1,9 +1,9 @@
 package dev.rensa.wallet.transfer.recovery;
 
-import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.block.Block;
-import dev.rensa.protocol.transaction.Transaction;
+import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.genesis.DevelopmentGenesis;
+import dev.rensa.protocol.transaction.Transaction;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;

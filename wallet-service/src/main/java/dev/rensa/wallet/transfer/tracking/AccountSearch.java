@@ -1,22 +1,22 @@
 package dev.rensa.wallet.transfer.tracking;
 
-import java.util.Set;
 import dev.rensa.protocol.crypto.PublicKey;
-import dev.rensa.wallet.node.UsedAccounts;
-import dev.rensa.wallet.key.Wallet;
 import dev.rensa.service.progress.Dependency;
 import dev.rensa.service.progress.Progress;
 import dev.rensa.service.progress.Task;
 import dev.rensa.wallet.key.Account;
+import dev.rensa.wallet.key.Wallet;
 import dev.rensa.wallet.key.WalletId;
 import dev.rensa.wallet.key.Wallets;
 import dev.rensa.wallet.node.CanonicalChain;
 import dev.rensa.wallet.node.Network;
 import dev.rensa.wallet.node.Nodes;
+import dev.rensa.wallet.node.UsedAccounts;
 import dev.rensa.wallet.received.ReceivedStore;
 import jakarta.inject.Singleton;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.jboss.logging.Logger;
 
 /**

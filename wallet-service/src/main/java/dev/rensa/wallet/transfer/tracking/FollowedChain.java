@@ -1,6 +1,5 @@
 package dev.rensa.wallet.transfer.tracking;
 
-import dev.rensa.wallet.transfer.recovery.RecoveryPhase;
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.genesis.DevelopmentGenesis;
@@ -12,9 +11,11 @@ import dev.rensa.wallet.transfer.BlockEffects;
 import dev.rensa.wallet.transfer.ChainStore;
 import dev.rensa.wallet.transfer.Divergence;
 import dev.rensa.wallet.transfer.FollowedBlock;
+import dev.rensa.wallet.transfer.Forgotten;
 import dev.rensa.wallet.transfer.ReplicaId;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferStore;
+import dev.rensa.wallet.transfer.recovery.RecoveryPhase;
 import dev.rensa.wallet.transfer.writer.TransferWriter;
 import dev.rensa.wallet.transfer.writer.WriterState;
 import java.math.BigInteger;
@@ -140,11 +141,7 @@ public final class FollowedChain {
             if (!applied.isEmpty()) {
                 BlockApplier.finaliseConfirmed(state.journal(), applied, confirmations);
             }
-            BlockEffects effects = effects(
-                    fork.height(),
-                    bodies,
-                    forgotten.orElse(List.of()),
-                    state.journal().now());
+            BlockEffects effects = effects(fork.height(), bodies, forgotten.orElse(List.of()), state);
             write(state, fork.height(), applied, work, received, effects);
             return true;
         });
@@ -177,7 +174,8 @@ public final class FollowedChain {
                                 .toList()));
     }
 
-    private BlockEffects effects(long fork, List<Block> blocks, List<Transaction> forgotten, long now) {
+    private BlockEffects effects(long fork, List<Block> blocks, List<Transaction> forgotten, WriterState state) {
+        long now = state.journal().now();
         List<Divergence> divergences = new ArrayList<>();
         NavigableMap<Long, BlockHash> lost = followed.tailMap(fork, false);
         if (!lost.isEmpty() && isDeep(fork, lost)) {
@@ -193,7 +191,9 @@ public final class FollowedChain {
 
             divergences.add(Divergence.ahead(network, blocks, unexpected, now));
         }
-        return BlockEffects.of(blocks, forgotten, divergences);
+        boolean showsRollback = !unexpected.isEmpty() && !state.phase().knowsRollback();
+        return BlockEffects.of(
+                blocks, new Forgotten(forgotten, Forgotten.timesIn(blocks, unexpected), showsRollback), divergences);
     }
 
     /** Whether final blocks are lost. Of the blocks that are not kept, only those with payments count. */
@@ -281,7 +281,10 @@ public final class FollowedChain {
                             new Income(received, confirmations, state.journal().now()),
                             effects);
             effects.divergences().forEach(each -> LOG.warn(each.detail()));
-            if (!effects.forgotten().isEmpty()) {
+            if (effects.forgotten().showsRollback()) {
+                state.phase().noticeRollback();
+            }
+            if (!effects.forgotten().transactions().isEmpty()) {
                 state.forgottenPayments().reload();
             }
         } else {

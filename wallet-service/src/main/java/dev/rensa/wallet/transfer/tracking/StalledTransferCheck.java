@@ -204,6 +204,9 @@ final class StalledTransferCheck {
                 new ArrayList<>(state.sequencer().signAndCommit(state.verdicts().signable(queue.reserved())));
         List<Transfer> held = state.verdicts()
                 .signable(queue.waiting().stream().filter(Transfer::isHeld).toList());
+        if (queue.isReconciled() && follower.hasFollowed(view.height(), view.block())) {
+            held = releaseOverdue(state, held);
+        }
         signed.addAll(state.sequencer().advance(queue.waiting()));
         outbox.add(signed);
         List<ChainEvidence.Unpaid> unpaid = new ArrayList<>();
@@ -217,6 +220,25 @@ final class StalledTransferCheck {
         }
         return new Questions(
                 unexplained, unpaid, signed.stream().map(Transfer::id).collect(Collectors.toSet()));
+    }
+
+    /**
+     * Releases the held transfers of coins whose time is over, and returns the others. The original wallet pays them no
+     * more, and no block or own node has them. They are signed as cancellations, because their last valid height may be
+     * a year away. On the writer thread.
+     */
+    private List<Transfer> releaseOverdue(WriterState state, List<Transfer> held) {
+        long now = state.journal().now();
+        List<Transfer> kept = new ArrayList<>();
+        for (Transfer transfer : held) {
+            if (transfer.isOverdue(now) && phase.allows(RecoveryNeed.EVERYTHING)) {
+                state.journal()
+                        .step(transfer, transfer.released(now), "released: its time is over, and it was not paid");
+            } else {
+                kept.add(transfer);
+            }
+        }
+        return kept;
     }
 
     /** A transfer that has got another transaction since its evidence waits for the next check. On the writer thread. */

@@ -10,6 +10,7 @@ import dev.rensa.wallet.node.Nodes;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferId;
 import dev.rensa.wallet.transfer.TransferState;
+import dev.rensa.wallet.transfer.recovery.Mempools;
 import dev.rensa.wallet.transfer.recovery.RecoveryNeed;
 import dev.rensa.wallet.transfer.recovery.RecoveryPhase;
 import dev.rensa.wallet.transfer.writer.OpenTransfers;
@@ -17,6 +18,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 
 /** The tasks of the {@link Tracker}, and the problems that follow from their ages. Thread-safe. */
@@ -68,10 +70,14 @@ final class TrackingProgress {
 
     /** A phase that begins again before it has ended keeps its age. */
     void noteRecovery() {
-        recovery.setBacklog(
-                phase.allows(RecoveryNeed.EVERYTHING)
-                        ? Map.of()
-                        : Map.of(phase, new Wait(Dependency.LEDGER, phase.explanation())));
+        recovery.setBacklog(phase.allows(RecoveryNeed.EVERYTHING) ? Map.of() : Map.of(phase, recoveryWait()));
+    }
+
+    private Wait recoveryWait() {
+        Mempools mempools = phase.mempools();
+        return new Wait(
+                mempools.missingNodes().isEmpty() ? Dependency.LEDGER : Dependency.NODES,
+                phase.explanation() + mempools.advice());
     }
 
     boolean isRecoveringTooLong() {
@@ -79,7 +85,7 @@ final class TrackingProgress {
                 && since(outageAtMillis, recovery.waitingMillis()) >= LONG_RECOVERY.toMillis();
     }
 
-    /** Notes the transfers that are or were the first of their accounts, and returns the oldest stuck ones. */
+    /** Notes the transfers that are or were the first of their accounts, and returns the present first ones of the stuck accounts. */
     List<TransferId> noteHeads(OpenTransfers open, Network network) {
         Map<TransferId, Transfer> heads = headsOf(open);
         lastHeads = Set.copyOf(heads.keySet());
@@ -91,13 +97,15 @@ final class TrackingProgress {
         for (Transfer head : heads.values()) {
             boolean isAtMiners =
                     !network.isQuorum() && head.state() == TransferState.SUBMITTED && head.reasonCode() == null;
-            (isAtMiners ? atMiners : others).put(head.id(), waitOf(head));
+            (isAtMiners ? atMiners : others).put(head.id(), waitOf(open.firstOf(head)));
         }
         mining.withPatience(patience).setBacklog(atMiners);
         payments.withPatience(patience).setBacklog(others);
         long limit = Math.max(LONG_TRANSFER.toMillis(), slowBlocks);
         return others.keySet().stream()
                 .filter(id -> since(standstillAtMillis, payments.waitingMillis(id)) >= limit)
+                .map(id -> open.firstOf(Objects.requireNonNull(heads.get(id))).id())
+                .distinct()
                 .sorted()
                 .limit(MAX_LISTED)
                 .toList();

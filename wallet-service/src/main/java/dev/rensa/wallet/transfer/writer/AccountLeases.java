@@ -19,17 +19,19 @@ public final class AccountLeases {
     private final BlockHash network;
     private final LeaseStore leaseStore;
     private final ReplicaId replica;
+    private final Handover handover;
     private final Set<PublicKey> held = new HashSet<>();
 
-    private AccountLeases(BlockHash network, LeaseStore leaseStore, ReplicaId replica) {
+    private AccountLeases(BlockHash network, LeaseStore leaseStore, ReplicaId replica, Handover handover) {
+        this.handover = handover;
         this.network = network;
         this.leaseStore = leaseStore;
         this.replica = replica;
     }
 
     /** Takes every free account that has open transfers, for a replica that has joined. */
-    static AccountLeases take(BlockHash network, LeaseStore leaseStore, ReplicaId replica) {
-        AccountLeases leases = new AccountLeases(network, leaseStore, replica);
+    static AccountLeases take(BlockHash network, LeaseStore leaseStore, ReplicaId replica, Handover handover) {
+        AccountLeases leases = new AccountLeases(network, leaseStore, replica, handover);
         leases.adopt();
         return leases;
     }
@@ -44,6 +46,10 @@ public final class AccountLeases {
 
     public boolean holds(PublicKey sender) {
         return held.contains(sender);
+    }
+
+    boolean holdsAny() {
+        return !held.isEmpty();
     }
 
     /** Whether this process records the followed blocks. */
@@ -92,6 +98,9 @@ public final class AccountLeases {
     }
 
     private Set<PublicKey> adopt() {
+        if (handover.isYielding()) {
+            return Set.of();
+        }
         leaseStore.adopt(network, replica);
         claim(List.of(CHAIN));
         Set<PublicKey> adopted = new HashSet<>(leaseStore.held(network, replica));

@@ -41,6 +41,9 @@ public final class AccountQueue {
     /** Lower nonces are those of final transfers, or were seen in blocks. */
     private long explainedBelow;
 
+    /** An own node has a forgotten transaction with the nonce before this one. The best node may lack it. */
+    private long awaitedBelow;
+
     private long usedMillis;
 
     private final MonSum waitingCost = new MonSum();
@@ -63,7 +66,7 @@ public final class AccountQueue {
     }
 
     /** Marks the queue as in use. */
-    void use(long now) {
+    public void use(long now) {
         usedMillis = now;
     }
 
@@ -161,6 +164,14 @@ public final class AccountQueue {
         freed.headSet(view.nextNonce()).clear();
     }
 
+    /** Keeps a mismatch until blocks have used all nonces below one. */
+    void awaitMined(long nonce, Supplier<NonceMismatch> newMismatch) {
+        awaitedBelow = nonce;
+        if (mismatch == null && explainedBelow < awaitedBelow) {
+            mismatch = newMismatch.get();
+        }
+    }
+
     /**
      * Ends the mismatch unless the current view has further forgotten transactions.
      *
@@ -171,7 +182,10 @@ public final class AccountQueue {
         explainedBelow = covered.nextNonce();
         nextNonce = Math.max(covered.nextNonce(), byNonce.isEmpty() ? 0 : byNonce.lastKey() + 1);
         freed.tailSet(nextNonce).clear();
-        if (isBehind(current) || hasForeignPending(current) || hasForeignQueued(current)) {
+        if (explainedBelow < awaitedBelow
+                || isBehind(current)
+                || hasForeignPending(current)
+                || hasForeignQueued(current)) {
             return false;
         }
         mismatch = null;
@@ -293,8 +307,8 @@ public final class AccountQueue {
     public List<Long> gaps(AccountView view) {
         long from = Math.max(view.nextNonce(), view.pendingNextNonce());
         long end = byNonce.isEmpty() ? 0 : byNonce.lastKey();
-        if (mismatch != null && !waiting.isEmpty() && hasForeignQueued(view)) {
-            end = Math.max(end, from + 1);
+        if (mismatch != null && !waiting.isEmpty()) {
+            end = Math.max(end, Math.max(awaitedBelow, hasForeignQueued(view) ? from + 1 : 0));
         }
         List<Long> gaps = new ArrayList<>();
         for (long nonce = from; nonce < end && gaps.size() < MAX_GAPS; nonce++) {
@@ -321,6 +335,11 @@ public final class AccountQueue {
         return byNonce.values().stream()
                 .filter(transfer -> transfer.state().isUnderWay())
                 .toList();
+    }
+
+    /** Whether no round has anything to do for it. */
+    boolean isAtRest() {
+        return isEmpty() && !needsAttention();
     }
 
     boolean isEmpty() {

@@ -59,6 +59,9 @@ public interface ForgottenPayments {
     /** Like {@link #between} for a caller that refuses its request if it finds nothing. */
     List<Transaction> beforeRefusal(PublicKey sender, PublicKey counterparty, AccountView view);
 
+    /** Whether the database has every transaction of a sender. If not, the wallet begins to look for the others. */
+    boolean knowsAllTransactions(PublicKey sender, AccountView view);
+
     /** Compares accepted transfers with the forgotten transactions. The result may omit transfers without a match. */
     Map<TransferId, ForgottenMatch> compare(List<Transfer> accepted);
 

@@ -6,6 +6,7 @@ import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferId;
 import dev.rensa.wallet.transfer.TransferState;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -20,6 +21,10 @@ import org.jspecify.annotations.Nullable;
 public final class OpenTransfers {
 
     private final Map<PublicKey, AccountQueue> queues = new HashMap<>();
+
+    /** All queues that are not at rest, and some that are. Rounds read only these, however many accounts have paid. */
+    private final Map<PublicKey, AccountQueue> recent = new HashMap<>();
+
     private final Map<TransferId, Transfer> byId = new LinkedHashMap<>();
     private final Map<TransactionId, TransferId> byTransaction = new HashMap<>();
 
@@ -54,7 +59,19 @@ public final class OpenTransfers {
 
     /** A sender's queue, created when there is none. */
     public AccountQueue queue(PublicKey sender) {
-        return queues.computeIfAbsent(sender, key -> new AccountQueue(() -> ledgerMillis));
+        return recent.computeIfAbsent(
+                sender, _ -> queues.computeIfAbsent(sender, _ -> new AccountQueue(() -> ledgerMillis)));
+    }
+
+    /** The queues that are not at rest. Whoever changes a queue gets it from {@link #queue} in the same command. */
+    public Map<PublicKey, AccountQueue> active() {
+        recent.values().removeIf(AccountQueue::isAtRest);
+        return Collections.unmodifiableMap(recent);
+    }
+
+    /** The transfer that an open one waits for, or that one itself. */
+    public Transfer firstOf(Transfer transfer) {
+        return queue(transfer.sender()).head().orElse(transfer);
     }
 
     /** The senders of all queues. */
@@ -64,7 +81,7 @@ public final class OpenTransfers {
 
     /** Senders that have transfers which are not final yet, or a nonce mismatch. */
     public List<PublicKey> busySenders() {
-        return queues.entrySet().stream()
+        return active().entrySet().stream()
                 .filter(queue -> !queue.getValue().isEmpty()
                         || queue.getValue().mismatch().isPresent())
                 .map(Map.Entry::getKey)
@@ -80,7 +97,7 @@ public final class OpenTransfers {
 
     /** Senders with a nonce mismatch, or with an asset transaction that was refused or replaced. */
     public List<PublicKey> troubledSenders() {
-        return queues.entrySet().stream()
+        return active().entrySet().stream()
                 .filter(queue -> queue.getValue().needsAttention())
                 .map(Map.Entry::getKey)
                 .toList();
@@ -88,7 +105,7 @@ public final class OpenTransfers {
 
     /** For each account that has one, the transfer that its others wait for. */
     public List<Transfer> heads() {
-        return queues.values().stream()
+        return active().values().stream()
                 .filter(queue -> !queue.isEmpty())
                 .flatMap(queue -> queue.head().stream())
                 .toList();
@@ -96,13 +113,13 @@ public final class OpenTransfers {
 
     /** Whether an account waits because the wallet has not found some of its transactions. */
     public boolean hasUnexplainedNonces() {
-        return queues.values().stream()
+        return active().values().stream()
                 .anyMatch(queue ->
                         queue.mismatch().filter(NonceMismatch::isUnexplained).isPresent());
     }
 
     public int heldCount() {
-        return queues.values().stream().mapToInt(AccountQueue::heldCount).sum();
+        return active().values().stream().mapToInt(AccountQueue::heldCount).sum();
     }
 
     /** Removes queues that are empty and that nobody has paid from since; returns their senders. */
@@ -111,13 +128,15 @@ public final class OpenTransfers {
                 .filter(queue -> queue.getValue().isEmpty() && queue.getValue().isIdleSince(sinceMillis))
                 .map(Map.Entry::getKey)
                 .toList();
-        queues.keySet().removeAll(idle);
+        idle.forEach(queues::remove);
+        idle.forEach(recent::remove);
         return idle;
     }
 
     /** Clears the cached account states. */
     public void resetQueues() {
         queues.clear();
+        recent.clear();
         byId.values().forEach(transfer -> queue(transfer.sender()).add(transfer));
     }
 

@@ -5,12 +5,15 @@ import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.Hash;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.transaction.Transaction;
+import dev.rensa.service.limit.BoundedMap;
 import dev.rensa.wallet.key.Account;
 import dev.rensa.wallet.transfer.PayoutRequest;
 import dev.rensa.wallet.transfer.TransferRequest;
+import dev.rensa.wallet.transfer.recovery.RecoveryNeed;
 import dev.rensa.wallet.transfer.recovery.RecoveryPhase;
 import jakarta.inject.Singleton;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -23,8 +26,14 @@ import java.util.function.Function;
 @Singleton
 public final class PaidRequests {
 
+    /** A sender that is dropped costs one more question to the writer. */
+    private static final int MAX_KNOWN = 10_000;
+
     private final TransferWriter writer;
     private final RecoveryPhase phase;
+
+    /** The generation in which each sender was last found to have no unknown transaction. Guarded by itself. */
+    private final Map<PublicKey, Long> known = BoundedMap.lru(MAX_KNOWN);
 
     public PaidRequests(TransferWriter writer, RecoveryPhase phase) {
         this.writer = writer;
@@ -40,6 +49,31 @@ public final class PaidRequests {
     /** Whether the ledger certainly has no transaction with one of these marks that the database lacks. */
     public boolean areUnknown(BlockHash network, Account payer, List<Hash> marks, AccountView view) {
         return writer.call(network, state -> state.admission().lacksForgotten(payer, marks, view));
+    }
+
+    /** Waits briefly until the database has all transactions of a sender, so that a daily limit has counted them. */
+    public void requireCounted(BlockHash network, PublicKey sender, AccountView view) {
+        phase.require(() -> phase.allows(RecoveryNeed.NEXT_NONCE) && isCounted(network, sender, view));
+    }
+
+    private boolean isCounted(BlockHash network, PublicKey sender, AccountView view) {
+        long generation = phase.state().generation();
+        synchronized (known) {
+            if (known.getOrDefault(sender, -1L) == generation
+                    && phase.mempools().nextNonceOf(sender) == 0) {
+                return true;
+            }
+        }
+        boolean isCounted = writer.call(network, state -> {
+            state.loader().claim(List.of(sender));
+            return state.forgottenPayments().knowsAllTransactions(sender, view);
+        });
+        if (isCounted) {
+            synchronized (known) {
+                known.put(sender, generation);
+            }
+        }
+        return isCounted;
     }
 
     /** The positions of the unpaid orders. */

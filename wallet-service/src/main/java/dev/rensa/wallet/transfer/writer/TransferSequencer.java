@@ -1,6 +1,5 @@
 package dev.rensa.wallet.transfer.writer;
 
-import dev.rensa.wallet.transfer.recovery.RestoreReview;
 import dev.rensa.protocol.api.Problem;
 import dev.rensa.protocol.money.Amount;
 import dev.rensa.protocol.transaction.Transaction;
@@ -11,6 +10,7 @@ import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferId;
 import dev.rensa.wallet.transfer.Transition;
 import dev.rensa.wallet.transfer.fate.Finding;
+import dev.rensa.wallet.transfer.recovery.RestoreReview;
 import dev.rensa.wallet.transfer.step.StepKind;
 import java.util.ArrayList;
 import java.util.List;
@@ -104,7 +104,8 @@ public final class TransferSequencer {
 
     /** Signs transfers that have their nonce; the bytes are durable when this returns. */
     public List<Transfer> signAndCommit(List<Transfer> withNonces) {
-        List<Transfer> reserved = withNonces.stream().filter(each -> !awaitsReview(each)).toList();
+        List<Transfer> reserved =
+                withNonces.stream().filter(each -> !awaitsReview(each)).toList();
         List<Transfer> signed = new ArrayList<>(reserved.size());
         long now = journal.now();
         Map<TransferId, Transaction> ready = signer.signAll(reserved, each -> orderAt(each, now));

@@ -11,6 +11,7 @@ import dev.rensa.wallet.problem.WalletProblem;
 import dev.rensa.wallet.transfer.Acceptance;
 import dev.rensa.wallet.transfer.Attempt;
 import dev.rensa.wallet.transfer.ChainStore;
+import dev.rensa.wallet.transfer.Handicap;
 import dev.rensa.wallet.transfer.LeaseStore;
 import dev.rensa.wallet.transfer.ReplicaId;
 import dev.rensa.wallet.transfer.RequestMatcher;
@@ -42,6 +43,7 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
@@ -81,6 +83,7 @@ public final class TransferWriter implements AutoCloseable {
     private final ForgottenPayments.Factory forgottenPayments;
     private final SaleRenewal saleRenewal;
     private final RecoveryPhase phase;
+    private final Handover handover;
     private final BlockingQueue<WriterCommand> queue = new LinkedBlockingQueue<>(MAX_QUEUE);
 
     /** Whether another replica has stored requests since the last look. */
@@ -125,7 +128,9 @@ public final class TransferWriter implements AutoCloseable {
             Outbox outbox,
             RequestMatcher matcher,
             RecoveryPhase phase,
+            Supplier<Handicap> handicap,
             Progress tasks) {
+        this.handover = new Handover(leaseStore, handicap, lease);
         this.store = store;
         this.chainStore = chainStore;
         this.leaseStore = leaseStore;
@@ -294,12 +299,26 @@ public final class TransferWriter implements AutoCloseable {
                 current.loader().renewLease();
                 progress.renewed();
                 progress.setExpiredHolders(leaseStore.expiredHolders());
-                advanceForeignRequests(current);
+                handover.review(current.leases().replica(), now);
+                if (handover.isYielding() && current.leases().holdsAny()) {
+                    handOver(current);
+                } else {
+                    advanceForeignRequests(current);
+                }
             });
         } else if (hasSignal || now - polledMillis >= FOREIGN_POLL_MILLIS) {
             polledMillis = now;
             guarded(List.of(), () -> advanceForeignRequests(current));
         }
+    }
+
+    /** Joins again under a new id, which frees the accounts of the former one. */
+    private void handOver(WriterState current) {
+        LOG.warn("this replica has no usable node or a locked vault, and leaves its accounts to another replica");
+        state = null;
+        stateOf(current.journal().network());
+        openCount = 0;
+        openLines = 0;
     }
 
     private void advanceForeignRequests(WriterState current) {
@@ -392,9 +411,9 @@ public final class TransferWriter implements AutoCloseable {
             leaseStore.join(fresh, lease);
             leave();
             replica = fresh;
-            AccountLeases leases = AccountLeases.take(network, leaseStore, fresh);
+            AccountLeases leases = AccountLeases.take(network, leaseStore, fresh, handover);
             TransferJournal journal = new TransferJournal(network, store, fresh, ids, clock, listeners);
-            NonceSync nonceSync = new NonceSync(journal, chainStore, forgottenPayments::newMismatch);
+            NonceSync nonceSync = new NonceSync(journal, chainStore, forgottenPayments::newMismatch, phase);
             current = WriterState.load(
                     journal,
                     leases,

@@ -59,7 +59,7 @@ public final class WriterProgress {
 
     /** Whether the database holds up some payments: in the writer, before the writer, or at an expired replica. */
     public boolean cannotWrite() {
-        return stall().or(progress.task(REQUESTS)::stall)
+        return stall().or(() -> progress.task(REQUESTS).stall().filter(wait -> wait.dependency() != Dependency.REQUEST))
                 .or(progress.task(TAKEOVERS)::stall)
                 .filter(wait -> wait.dependency() != Dependency.RESTORE)
                 .isPresent();

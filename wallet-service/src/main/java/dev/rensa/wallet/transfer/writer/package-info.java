@@ -36,6 +36,8 @@
 /// **A commit checks that none of its requests was refused meanwhile** (`Attempt`). That costs one statement for a
 /// commit with idempotency keys, and one more on PostgreSQL.
 ///
+/// **A replica that alone cannot pay leaves its accounts to the others** (`Handover`).
+///
 /// **While the vault is locked, new transfers are rejected.** Transfers that were accepted before keep their nonces
 /// and are signed after the next unlock.
 ///

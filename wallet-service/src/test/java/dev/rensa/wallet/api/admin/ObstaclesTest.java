@@ -138,7 +138,12 @@ class ObstaclesTest {
         wallet = new WalletBench(
                 TestDatabase.sqlite(directory), directory, chain, List.of(node), UnaryOperator.identity(), clock);
         obstacles = new Obstacles(
-                wallet.progress(), wallet.engine().writer(), wallet.engine().tracker(), wallet.nodes(), wallet.vault(), wallet.engine().review());
+                wallet.progress(),
+                wallet.engine().writer(),
+                wallet.engine().tracker(),
+                wallet.nodes(),
+                wallet.vault(),
+                wallet.engine().review());
     }
 
     private boolean hasRecovered() {

@@ -68,7 +68,8 @@ class RequestProgressTest {
         seconds += 300;
         failSaleAfter(0);
 
-        assertThat(stalledAfter(500)).hasSize(1);
+        assertThat(stalledAfter(40)).extracting(StalledTaskView::waitsFor).containsExactly("database");
+        assertThat(stalledAfter(460)).extracting(StalledTaskView::waitsFor).containsExactly("request");
         assertThat(stalledAfter(101)).isEmpty();
     }
 

@@ -3,12 +3,12 @@ package dev.rensa.wallet.shop.sale;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.rensa.wallet.key.WalletExistsException;
 import dev.rensa.protocol.asset.Day;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.transaction.AssetOperation;
 import dev.rensa.wallet.fixture.TestDatabase;
 import dev.rensa.wallet.key.Wallet;
+import dev.rensa.wallet.key.WalletExistsException;
 import dev.rensa.wallet.key.WalletName;
 import dev.rensa.wallet.shop.customer.Customers;
 import java.nio.file.Path;

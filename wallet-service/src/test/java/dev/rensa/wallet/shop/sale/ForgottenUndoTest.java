@@ -50,6 +50,27 @@ class ForgottenUndoTest {
         }
     }
 
+    @Test
+    void shouldCountAForgottenRefundAgainstTheLimitOfItsTill(@TempDir Path directory) {
+        try (Cafe cafe = new Cafe(TestDatabase.sqlite(directory), directory)) {
+            cafe.sell("coat", 200, 0);
+            cafe.sell("hat", 200, 0);
+            cafe.passDays(1);
+            TestDatabase snapshot = cafe.snapshot();
+            cafe.undo("coat", null, null, null);
+
+            cafe.putBack(snapshot);
+            cafe.shop.recover();
+            cafe.shop.runUntil(() -> cafe.sale("coat").spentLeft() == 0);
+
+            Seller strict = cafe.till(Cafe.BAKERY, "till 1", 399, 100);
+            Cafe.assertRefused(
+                    "till-limit",
+                    () -> cafe.shop.refunds.refund(
+                            strict, cafe.sale("hat").terms().id(), TillRefunds.Part.WHOLE, null));
+        }
+    }
+
     private static void undoLateAndForget(Cafe cafe, String order) {
         cafe.passDays(40);
         keepBooks(cafe);

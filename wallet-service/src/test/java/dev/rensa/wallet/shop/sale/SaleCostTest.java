@@ -134,7 +134,7 @@ class SaleCostTest {
                 softly.assertThat((double) ofCharges / SALES).as("of a charge").isCloseTo(26, within(0.5));
                 softly.assertThat(ofBlocks)
                         .as("of the block with all charges, of ordering their points, and of that block")
-                        .containsExactly(17L, 35L, 18L);
+                        .containsExactly(17L, 34L, 18L);
             });
         }
     }

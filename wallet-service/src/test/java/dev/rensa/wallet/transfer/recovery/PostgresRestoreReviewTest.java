@@ -1,8 +1,8 @@
 package dev.rensa.wallet.transfer.recovery;
 
-import org.junit.jupiter.api.Tag;
 import dev.rensa.wallet.fixture.TestDatabase;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 
 @Tag("postgres")
 @Tag("long")

@@ -2,30 +2,30 @@ package dev.rensa.wallet.transfer.recovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.protocol.mnemonic.Mnemonic;
+import dev.rensa.wallet.access.AuditEntry;
 import dev.rensa.wallet.fixture.FakeChain;
 import dev.rensa.wallet.fixture.FakeNode;
-import dev.rensa.wallet.fixture.WalletBench;
 import dev.rensa.wallet.fixture.TestDatabase;
-import dev.rensa.wallet.key.TestWallets;
+import dev.rensa.wallet.fixture.WalletBench;
 import dev.rensa.wallet.key.Account;
+import dev.rensa.wallet.key.TestWallets;
+import dev.rensa.wallet.store.JdbcLossStore;
+import dev.rensa.wallet.transfer.NoticeType;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferState;
-import dev.rensa.wallet.transfer.NoticeType;
-import dev.rensa.wallet.access.AuditEntry;
-import dev.rensa.protocol.mnemonic.Mnemonic;
-import dev.rensa.protocol.crypto.PublicKey;
-import dev.rensa.wallet.store.JdbcLossStore;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** What opens the review, and what waits for it. {@code GuardedAccessTest} shows who is admitted meanwhile. */
 @Tag("slow")
@@ -103,7 +103,9 @@ class RestoreReviewTest {
         WalletBench snapshot = start(database);
 
         assertWaitsForTheConfirmation(snapshot);
-        assertThat(snapshot.audit().list(null, 10)).extracting(AuditEntry::action).contains("rollback-noticed");
+        assertThat(snapshot.audit().list(null, 10))
+                .extracting(AuditEntry::action)
+                .contains("rollback-noticed");
     }
 
     @Test
@@ -162,7 +164,8 @@ class RestoreReviewTest {
         long before = chain.balance(RECIPIENT);
         recover(bench);
         Transfer waiting = bench.pay(payer, RECIPIENT, 5, "waiting").join().transfer();
-        bench.runUntil(() -> String.valueOf(bench.current(waiting).status().reason()).contains("wallet review"));
+        bench.runUntil(
+                () -> String.valueOf(bench.current(waiting).status().reason()).contains("wallet review"));
         for (int round = 0; round < 5; round++) {
             bench.round();
             chain.mine();

@@ -36,6 +36,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Two wallets on one PostgreSQL. */
 @Tag("postgres")
@@ -245,6 +247,31 @@ class ReplicasTest {
 
             stranger.rollback();
             Patience.await().until(() -> takeovers.stall().isEmpty());
+        }
+    }
+
+    @ParameterizedTest(name = "locked: {0}")
+    @ValueSource(booleans = {false, true})
+    void shouldTakeOverFromAReplicaThatAloneCannotPay(boolean isLocked) {
+        FakeNode alone = new FakeNode("alone", chain);
+        try (WalletBench first = new WalletBench(database, directory, chain, List.of(alone));
+                WalletBench second = bench(database)) {
+            Account faucet = first.faucet();
+            Transfer earlier = first.pay(faucet, RECIPIENT, 1, "earlier").join().transfer();
+            first.runUntil(() -> first.isIn(earlier, TransferState.FINAL));
+
+            if (isLocked) {
+                first.vault().lock();
+            } else {
+                alone.setDown(true);
+            }
+            Transfer later = second.pay(faucet, RECIPIENT, 2, "later").join().transfer();
+
+            second.runUntil(() -> {
+                first.round();
+                return second.isIn(later, TransferState.FINAL);
+            });
+            assertThat(chain.balance(RECIPIENT)).isEqualTo(3);
         }
     }
 

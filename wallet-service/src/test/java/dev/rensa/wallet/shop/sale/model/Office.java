@@ -1,12 +1,11 @@
 package dev.rensa.wallet.shop.sale.model;
 
-import dev.rensa.wallet.key.TestWallets;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.mnemonic.Mnemonic;
 import dev.rensa.protocol.transaction.AssetOperation;
 import dev.rensa.protocol.transaction.AssetOperation.Issue;
 import dev.rensa.protocol.transaction.AssetOperation.Send;
-import dev.rensa.wallet.key.Wallets;
+import dev.rensa.wallet.key.TestWallets;
 import dev.rensa.wallet.transfer.Order;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferState;

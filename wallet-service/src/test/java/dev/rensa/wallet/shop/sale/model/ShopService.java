@@ -1,6 +1,5 @@
 package dev.rensa.wallet.shop.sale.model;
 
-import dev.rensa.wallet.key.TestWallets;
 import dev.rensa.protocol.asset.AssetDefinition;
 import dev.rensa.protocol.asset.Day;
 import dev.rensa.protocol.transaction.AssetOperation;
@@ -16,8 +15,8 @@ import dev.rensa.wallet.fixture.ShopBench;
 import dev.rensa.wallet.fixture.TestClock;
 import dev.rensa.wallet.fixture.WalletBench;
 import dev.rensa.wallet.key.Account;
+import dev.rensa.wallet.key.TestWallets;
 import dev.rensa.wallet.key.WalletName;
-import dev.rensa.wallet.key.Wallets;
 import dev.rensa.wallet.node.Node;
 import dev.rensa.wallet.node.NodesPolicy;
 import dev.rensa.wallet.node.OwnNodes;
@@ -98,7 +97,7 @@ final class ShopService implements AutoCloseable {
         }
         shop.runJobs();
         boolean isBusy = send();
-        backlog.report(chain.network());
+        backlog.report(chain.network(), true);
         waiting.afterRound(unfinished);
         return isBusy;
     }
