@@ -62,6 +62,8 @@ spec:
               value: rensa-seed:8080
             - name: RENSA_WALLET_OWN_NODES
               value: dns
+            - name: RENSA_WALLET_TEMPORARY_SPACE
+              value: 200M
             - name: SMALLRYE_CONFIG_LOCATIONS
               value: /etc/rensa/config/application.properties
             - name: JAVA_TOOL_OPTIONS

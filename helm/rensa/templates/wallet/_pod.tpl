@@ -15,6 +15,11 @@ env:
   {{- include "rensa.postgresqlEnv" (dict "component" "wallet" "values" .Values.wallet) | nindent 2 }}
   {{- include "rensa.seedEnv" (dict "root" $ "component" "wallet") | nindent 2 }}
   {{- include "rensa.wallet.ownNodesEnv" . | nindent 2 }}
+  {{- /* It stays below the limit of the volume tmp. Release 0.8 would refuse this setting in its file. */}}
+  {{- if not (include "rensa.override" (list . "wallet" "rensa.wallet.temporary-space") | fromJson) }}
+  - name: RENSA_WALLET_TEMPORARY_SPACE
+    value: 200M
+  {{- end }}
   {{- include "rensa.trustedBlockEnv" (dict "root" $ "component" "wallet") | nindent 2 }}
   {{- include "rensa.factEnv" (list . "wallet" "rensa.wallet.trusted-block") | nindent 2 }}
   {{- include "rensa.env" .Values.wallet | nindent 2 }}

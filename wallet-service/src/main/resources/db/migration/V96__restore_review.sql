@@ -8,3 +8,5 @@ CREATE TABLE restore_review (
     compared     INTEGER     NOT NULL,
     confirmed_at BIGINT
 );
+-- When the wallet last saw another program pay from the account. Such payments show no rollback.
+ALTER TABLE account ADD COLUMN paid_elsewhere_at BIGINT;

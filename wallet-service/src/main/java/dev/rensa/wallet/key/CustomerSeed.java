@@ -5,6 +5,7 @@ import dev.rensa.protocol.mnemonic.Mnemonic;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
+import java.text.Normalizer;
 import java.util.Arrays;
 import java.util.UUID;
 import javax.crypto.KDF;
@@ -64,7 +65,7 @@ final class CustomerSeed implements AutoCloseable {
 
     /**
      * The recovery words of a wallet that is no customer's. They depend on the passphrase, so that two wallets never share
-     * words.
+     * words. It is normalised as in BIP-39, because keyboards encode the same text differently.
      *
      * @param count 12 or 24
      */
@@ -72,7 +73,8 @@ final class CustomerSeed implements AutoCloseable {
         if (count != 12 && count != 24) {
             throw new InvalidMnemonicException("a new mnemonic has 12 or 24 words");
         }
-        String purpose = "rensa/wallet-words\n" + count + "\n" + name + "\n" + new String(passphrase);
+        String purpose = "rensa/wallet-words\n" + count + "\n" + name + "\n"
+                + Normalizer.normalize(new String(passphrase), Normalizer.Form.NFKD);
         byte[] entropy = expand(seed, purpose, count / 12 * DERIVED_LENGTH);
         try {
             return Mnemonic.ofEntropy(entropy);

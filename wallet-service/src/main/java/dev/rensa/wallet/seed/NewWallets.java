@@ -99,6 +99,8 @@ public final class NewWallets {
     /** Creates a wallet without a reference. */
     public Made numbered(WalletName name, int count, Wallets.WriteScope scope) {
         wallets.requireUnlocked();
+        // A failover may just have lost a number, and the scheduled check can come too late.
+        phase.review().refresh();
         WalletNumbers taken = numbers.change(present -> present.next(clock.millis()));
         if (taken.isBlocked()) {
             throw searching();

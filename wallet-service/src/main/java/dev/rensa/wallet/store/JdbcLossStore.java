@@ -8,6 +8,7 @@ import dev.rensa.wallet.transfer.recovery.LossStore;
 import jakarta.inject.Singleton;
 import java.sql.SQLException;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
@@ -33,6 +34,9 @@ public final class JdbcLossStore implements LossStore {
 
     /** The id of an audit entry begins with its time, in this many hexadecimal digits. */
     private static final int TIME_DIGITS = 16;
+
+    /** An account counts as used by another program for this long after such a payment. */
+    private static final Duration SHARED_USE = Duration.ofDays(30);
 
     private final WalletDatabase database;
     private final AuditLog audit;
@@ -63,23 +67,35 @@ public final class JdbcLossStore implements LossStore {
 
     @Override
     public void checkChanges() {
-        database.witness()
-                .check(id -> openRollback(
-                        lastChangeBefore(HexFormat.fromHexDigitsToLong(id, 0, TIME_DIGITS)),
-                        "the database has lost the audit entry " + id));
+        database.witness().check(id -> {
+            long lostMillis = HexFormat.fromHexDigitsToLong(id, 0, TIME_DIGITS);
+            openRollback(lastChangeBefore(lostMillis).orElse(lostMillis), "the database has lost the audit entry " + id);
+        });
     }
 
     @Override
     public void checkSenders(Set<PublicKey> senders, long unreadMillis, long beforeMillis) {
         // Words that were imported meanwhile have a past of their own.
         List<String> stored = database.textsAmong(
-                "SELECT public_key FROM account WHERE created_at <= " + beforeMillis + " AND public_key IN ",
+                "SELECT public_key FROM account WHERE created_at <= " + beforeMillis
+                        + " AND COALESCE(paid_elsewhere_at, 0) < " + (beforeMillis - SHARED_USE.toMillis())
+                        + " AND public_key IN ",
                 List.of(),
                 senders.stream().map(PublicKey::toHex).toList());
         if (!stored.isEmpty()) {
-            openRollback(
-                    Math.min(beforeMillis, Math.max(unreadMillis, lastChangeBefore(beforeMillis))),
-                    "the ledger has transactions that the database lacks");
+            // An idle network makes no blocks, so the lost time can begin long before the first unread one.
+            long fromMillis = lastChangeBefore(Math.min(unreadMillis, beforeMillis))
+                    .or(() -> lastChangeBefore(beforeMillis))
+                    .orElse(beforeMillis);
+            openRollback(fromMillis, "the ledger has transactions that the database lacks");
+        }
+    }
+
+    @Override
+    public void markPaidElsewhere(Set<PublicKey> senders) {
+        for (PublicKey sender : senders) {
+            database.update(
+                    "UPDATE account SET paid_elsewhere_at = ? WHERE public_key = ?", clock.millis(), sender.toHex());
         }
     }
 
@@ -102,11 +118,10 @@ public final class JdbcLossStore implements LossStore {
                 () -> database.write(sql -> open(sql, Loss.Cause.ROLLBACK, fromMillis, clock.millis())));
     }
 
-    private long lastChangeBefore(long millis) {
+    private Optional<Long> lastChangeBefore(long millis) {
         return database.first(
-                        "SELECT at FROM audit_entry WHERE id < ? ORDER BY id DESC LIMIT 1",
-                        row -> row.getLong(1),
-                        HexFormat.of().toHexDigits(millis))
-                .orElse(millis);
+                "SELECT at FROM audit_entry WHERE id < ? ORDER BY id DESC LIMIT 1",
+                row -> row.getLong(1),
+                HexFormat.of().toHexDigits(millis));
     }
 }

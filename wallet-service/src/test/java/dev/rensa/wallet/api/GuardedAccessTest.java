@@ -88,8 +88,10 @@ public class GuardedAccessTest {
     private FakeIssuer issuer;
 
     @Test
-    void shouldAdmitOnlyTheAdministratorsOfTheSettingsUntilALossIsConfirmed() {
+    void shouldAdmitOnlyTheAdministratorsOfTheSettingsUntilALossIsConfirmed() throws Exception {
+        Rounds.await().until(() -> admin().get("/status").path("ready"));
         String stored = key("admin");
+        Future<List<String>> earlierStream = listen(KEY, stored);
         Instant expiry = Instant.now().plus(Duration.ofHours(1));
         String person = issuer.token("ann", GuardedSettings.AUDIENCE, "admin", expiry);
         String reader = issuer.token("bob", GuardedSettings.AUDIENCE, "reader", expiry);
@@ -107,6 +109,7 @@ public class GuardedAccessTest {
             assertThat(with(stored).get("/status").jsonPath().getList("obstacles.code", String.class))
                     .contains("restore-unconfirmed");
             bearer(person).get("/wallets").then().statusCode(200);
+            payUntilItEnds(earlierStream);
             problem(admin().post("/restore/confirm?lostUntilMillis=1"), 409, "changed-meanwhile");
 
             admin().post("/restore/confirm?lostUntilMillis=2").then().body("open", equalTo(false));

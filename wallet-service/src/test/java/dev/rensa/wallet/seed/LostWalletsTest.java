@@ -22,6 +22,7 @@ import dev.rensa.wallet.key.TestWallets;
 import dev.rensa.wallet.key.Wallet;
 import dev.rensa.wallet.key.WalletExistsException;
 import dev.rensa.wallet.key.WalletName;
+import dev.rensa.wallet.received.ReceivedStore;
 import dev.rensa.wallet.store.JdbcWalletNumberStore;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferState;
@@ -184,6 +185,32 @@ class LostWalletsTest {
     @Test
     void shouldRefuseAPassphraseThatNoReferenceCouldFindAgain() {
         assertThatThrownBy(() -> create(null, 12, "secret")).hasMessageContaining("needs a `reference`");
+    }
+
+    @Test
+    void shouldReturnAWalletWhoseKeyboardNowEncodesThePassphraseDifferently() throws IOException {
+        Wallet before = create("cafe", 12, "caf\u00e9").wallet();
+
+        restore();
+
+        assertThat(create("cafe", 12, "cafe\u0301").wallet().id()).isEqualTo(before.id());
+    }
+
+    @Test
+    void shouldNotGiveOutTheNumberThatAFailoverHasJustLost() {
+        wallet.createWallet("lost", null);
+        wallet.database().update("DELETE FROM audit_entry");
+        wallet.database().update("DELETE FROM wallet_number");
+
+        assertThatThrownBy(() -> wallet.createWallet("next", null)).hasMessageContaining("searching");
+    }
+
+    @Test
+    void shouldSearchNoOldBlocksForANewWallet() {
+        wallet.createWallet("named", "cafe");
+        wallet.createWallet("numbered", null);
+
+        assertThat(new ReceivedStore(wallet.database()).search(chain.network())).isEmpty();
     }
 
     private NewWallets.Made create(@Nullable String reference, int words, String passphrase) {

@@ -174,6 +174,20 @@ class ChartSettingsTest {
                 .isEqualTo(own);
     }
 
+    @ParameterizedTest
+    @CsvSource({"lease=20s, 200M", "temporary-space=100M, ''"})
+    void shouldKeepBackupsWithinTheWalletsTemporaryVolume(String usersSetting, String space) {
+        var objects = Scenario.DEFAULT.render("--set", "wallet.config.rensa\\.wallet\\." + usersSetting);
+
+        assertThat(Scenario.find(objects, "Deployment", "rensa-wallet")
+                        .containers()
+                        .flatMap(container -> elements(container.path("env")))
+                        .filter(variable -> variable.path("name").asText().equals("RENSA_WALLET_TEMPORARY_SPACE"))
+                        .map(variable -> variable.path("value").asText())
+                        .collect(Collectors.joining()))
+                .isEqualTo(space);
+    }
+
     @Test
     void shouldLinkWalletAndExplorerByTheirIngressHosts() {
         var objects = Scenario.DEFAULT.render(

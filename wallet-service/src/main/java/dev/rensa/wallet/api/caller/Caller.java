@@ -65,6 +65,11 @@ public class Caller {
         public boolean isValid() {
             return check.getAsBoolean();
         }
+
+        /** The same session, which also ends when a condition holds. */
+        public Session until(BooleanSupplier end) {
+            return new Session(name, scope, () -> !end.getAsBoolean() && isValid());
+        }
     }
 
     /** The caller, with a check that can be repeated later. */
@@ -93,9 +98,14 @@ public class Caller {
     }
 
     /**
-     * Whether a request is of an administrator whom no backup can bring back: one with the configured key, with a token, or
+     * Whether the caller is an administrator whom no backup can bring back: one with the configured key, with a token, or
      * on the machine of a wallet without keys.
      */
+    public boolean isAdministratorOfSettings() {
+        return isAdministratorOfSettings(request.getCurrent());
+    }
+
+    /** The same for an authenticated request. */
     public static boolean isAdministratorOfSettings(RoutingContext authenticated) {
         ApiKey key = authenticated.get(API_KEY);
         return key != null

@@ -6,6 +6,7 @@ import dev.rensa.service.http.event.SseMessage;
 import dev.rensa.wallet.api.caller.Caller;
 import dev.rensa.wallet.transfer.TransferFeed;
 import dev.rensa.wallet.transfer.recovery.RecoveryNeeds;
+import dev.rensa.wallet.transfer.recovery.RestoreReview;
 import io.smallrye.common.annotation.Blocking;
 import io.smallrye.mutiny.Multi;
 import io.vertx.core.http.HttpServerResponse;
@@ -39,8 +40,15 @@ public class EventsResource {
     private final TransferStreams streams;
     private final EventPresenter presenter;
     private final Caller caller;
+    private final RestoreReview review;
 
-    EventsResource(TransferStreams streams, EventPresenter presenter, Caller caller, StreamFilters filters) {
+    EventsResource(
+            TransferStreams streams,
+            EventPresenter presenter,
+            Caller caller,
+            StreamFilters filters,
+            RestoreReview review) {
+        this.review = review;
         this.filters = filters;
         this.caller = caller;
         this.streams = streams;
@@ -95,7 +103,11 @@ public class EventsResource {
         TransferFeed.Filter filter = filters.read(wallet, transfer, types);
         String place = lastId == null ? after : lastId;
         EventPosition start = place == null ? streams.now() : EventPosition.of(place);
-        Multi<TransferStreams.Line> lines = streams.open(filter, start, caller.session());
+        // A revived key can have opened its stream before the wallet has noticed the rollback.
+        Caller.Session session = caller.isAdministratorOfSettings()
+                ? caller.session()
+                : caller.session().until(review::isOpen);
+        Multi<TransferStreams.Line> lines = streams.open(filter, start, session);
         if (place == null) {
             greet(response, start);
             // The first line repeats the greeting, unless it is a gap.

@@ -13,13 +13,17 @@ public interface LossStore {
     void checkChanges();
 
     /**
-     * Records a rollback if one of these accounts was stored before the database may have gone back.
+     * Records a rollback if one of these accounts was stored before the database may have gone back, and no other program
+     * has used it lately.
      *
      * @param senders the senders of forgotten transactions
      * @param unreadMillis the time of the first block that the database lacked
      * @param beforeMillis when the recovery phase began
      */
     void checkSenders(Set<PublicKey> senders, long unreadMillis, long beforeMillis);
+
+    /** Notes that another program pays from these accounts. */
+    void markPaidElsewhere(Set<PublicKey> senders);
 
     void markCompared(Loss loss);
 

@@ -102,11 +102,7 @@ public final class RestoreReview {
             first = new FirstBlock(
                     phase.generation(), blocks.getFirst().header().timestampMillis());
         }
-        // All wallets of a test network pay from the faucet's account.
-        Set<PublicKey> senders = forgotten.stream()
-                .map(Transaction::sender)
-                .filter(sender -> !sender.equals(DevelopmentGenesis.faucet()))
-                .collect(Collectors.toSet());
+        Set<PublicKey> senders = sendersOf(forgotten);
         if (senders.isEmpty()) {
             return;
         }
@@ -114,6 +110,25 @@ public final class RestoreReview {
             store.checkSenders(senders, first.timeMillis(), phase.sinceMillis());
         }
         refresh();
+    }
+
+    /**
+     * Remembers the accounts that another program has paid from while the wallet was watching. Otherwise each payment of
+     * that program during a restart would close the service. Call it after the blocks are stored.
+     */
+    public void notePaidElsewhere(RecoveryPhase.State phase, List<Transaction> forgotten) {
+        Set<PublicKey> senders = sendersOf(forgotten);
+        if (!senders.isEmpty() && Collections.disjoint(phase.waits(), UNREAD) && !isOpen()) {
+            store.markPaidElsewhere(senders);
+        }
+    }
+
+    /** All wallets of a test network pay from the faucet's account, so it is left out. */
+    private static Set<PublicKey> sendersOf(List<Transaction> forgotten) {
+        return forgotten.stream()
+                .map(Transaction::sender)
+                .filter(sender -> !sender.equals(DevelopmentGenesis.faucet()))
+                .collect(Collectors.toSet());
     }
 
     /** Notes that the wallet has read all blocks, so that the last loss explains no further forgotten transaction. */

@@ -148,6 +148,7 @@ public final class FollowedChain {
         if (isApplied) {
             remember(fork, applied);
             bestWork = work;
+            phase.review().notePaidElsewhere(phase.state(), forgotten.orElse(List.of()));
         }
         return isApplied;
     }

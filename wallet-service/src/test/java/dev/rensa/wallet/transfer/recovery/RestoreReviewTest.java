@@ -19,8 +19,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -160,6 +162,33 @@ class RestoreReviewTest {
         assertThat(wallet.engine().review().last()).isEmpty();
     }
 
+    @Test
+    void shouldNeedNoPersonIfAProgramThatIsKnownToShareTheKeysPaysDuringARestart() throws IOException {
+        try (WalletBench other = elsewhere()) {
+            pay(other, "while the wallet runs");
+            wallet.lookUntil(() -> !wallet.events(NoticeType.CHAIN_AHEAD).isEmpty());
+            wallet.close();
+            pay(other, "while the wallet is down");
+        }
+
+        WalletBench restarted = start(database);
+        recover(restarted);
+
+        assertThat(restarted.engine().review().last()).isEmpty();
+    }
+
+    @Test
+    void shouldCountTheIdleTimeBeforeTheFirstUnreadBlockAsLost() {
+        wallet.audit().add("key:me", "key-created", "key 1");
+        long lastChange = wallet.audit().list(null, 1).getFirst().atMillis();
+        long firstBlock = lastChange + Duration.ofHours(7).toMillis();
+        LossStore losses = new JdbcLossStore(wallet.database(), wallet.audit(), Clock.systemUTC());
+
+        losses.checkSenders(Set.of(payer.key()), firstBlock, firstBlock + 1_000);
+
+        assertThat(losses.last().map(Loss::fromMillis)).contains(lastChange);
+    }
+
     private void assertWaitsForTheConfirmation(WalletBench bench) {
         long before = chain.balance(RECIPIENT);
         recover(bench);
@@ -185,12 +214,17 @@ class RestoreReviewTest {
         return wallet.engine().review().last().orElseThrow();
     }
 
-    /** The same words pay from a service with another database. */
     private void payElsewhere() throws IOException {
-        try (WalletBench other = start(TestDatabase.sqlite(Files.createDirectory(directory.resolve("other"))))) {
-            TestWallets.importMnemonic(other.wallets(), "payer", words);
+        try (WalletBench other = elsewhere()) {
             pay(other, "elsewhere");
         }
+    }
+
+    /** A service with the same words and another database. */
+    private WalletBench elsewhere() throws IOException {
+        WalletBench other = start(TestDatabase.sqlite(Files.createDirectory(directory.resolve("other"))));
+        TestWallets.importMnemonic(other.wallets(), "payer", words);
+        return other;
     }
 
     private void pay(WalletBench bench, String key) {
