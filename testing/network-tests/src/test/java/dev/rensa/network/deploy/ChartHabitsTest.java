@@ -242,6 +242,10 @@ class ChartHabitsTest {
                     .orElseThrow(() -> new AssertionError(object + " is open"));
             assertThat(elements(policy.at("/spec/policyTypes")).map(JsonNode::asText))
                     .containsExactlyInAnyOrder("Ingress", "Egress");
+            // The backup of a wallet on SQLite calls nobody.
+            if (object.name().startsWith("rensa-wallet-") && policy.at("/spec/egress").isEmpty()) {
+                continue;
+            }
             assertThat(elements(policy.at("/spec/egress"))
                             .filter(rule -> !rule.has("to"))
                             .flatMap(rule -> elements(rule.path("ports")))

@@ -129,14 +129,14 @@ class ChartSettingsTest {
     @Test
     void shouldFitPoliciesAndAlertsToTheUsersSettings() {
         var objects = Scenario.PRODUCTION.render(
-                "--set", "wallet.postgresql.url=jdbc:postgresql://pool:6432/wallet",
-                "--set", "node.config.rensa\\.mining\\.mode=manual");
+                "--set", "wallet.postgresql.url=jdbc:postgresql://pool:6432/wallet");
+var miners = Scenario.PERMISSIONED.render("--set", "node.config.rensa\\.mining\\.mode=manual");
 
         assertThat(Scenario.find(objects, "NetworkPolicy", "rensa-wallet")
                         .tree()
                         .findValuesAsText("port"))
                 .contains("5432", "6432");
-        assertThat(Scenario.find(objects, "PrometheusRule", "rensa").tree().findValuesAsText("alert"))
+        assertThat(Scenario.find(miners, "PrometheusRule", "rensa").tree().findValuesAsText("alert"))
                 .doesNotContain("RensaChainStalled");
     }
 

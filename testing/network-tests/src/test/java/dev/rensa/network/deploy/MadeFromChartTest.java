@@ -58,6 +58,7 @@ class MadeFromChartTest {
         List<Manifest> objects = Manifest.allOf(
                 KubeTools.kubectl("kustomize", "k8s/overlays/" + overlay).orFail());
         objects.forEach(KubernetesModel::parse);
+List<Manifest> installed = Scenario.DEFAULT.render("--namespace", "rensa");
 
         assertThat(Scenario.find(objects, "Namespace", "rensa")
                         .at("/metadata/labels/pod-security.kubernetes.io~1enforce")
@@ -68,7 +69,7 @@ class MadeFromChartTest {
                 continue;
             }
             assertThat(object.at("/metadata/namespace").asText()).isEqualTo("rensa");
-            Manifest ofChart = Scenario.DEFAULT.object(object.kind(), object.name());
+            Manifest ofChart = Scenario.find(installed, object.kind(), object.name());
             assertThat(object.tree().path("data")).isEqualTo(ofChart.tree().path("data"));
             if (object.hasPods()) {
                 assertThat(containerWithoutResources(object)).isEqualTo(containerWithoutResources(ofChart));

@@ -216,6 +216,8 @@ class ExchangesIT {
             Files.move(data, directory.resolve("lost"));
             Files.move(snapshot, data);
             hotel.service().start();
+            hotel.service().awaitReady();
+            hotel.service().confirmRestore();
         });
         exchangeDuring(() -> freeze(network.nodes().get(1)));
         exchangeDuring(() -> freeze(hotel.service()));

@@ -32,6 +32,9 @@ public final class Rehearsal {
     /** The steps keep some validator away for about its ten minutes, so this alert may fire or not. */
     private static final String VALIDATOR_ABSENT = "RensaValidatorAbsent";
 
+    /** A restored wallet waits for its confirmation until all pods are ready. That can take over two minutes. */
+    private static final String UNCONFIRMED = "RensaWalletRefusesPayments";
+
     private enum Kind {
         /** The later steps need it. */
         SETUP,
@@ -144,13 +147,18 @@ public final class Rehearsal {
             report.check(name, () -> {
                 fired.addAll(alerts.since(start, "firing"));
                 pending.addAll(alerts.since(start, "pending"));
-                assertThat(fired.stream().filter(alert -> !alert.equals(VALIDATOR_ABSENT)))
+                assertThat(fired.stream().filter(alert -> !isOptional(alert, step)))
                         .as("the alerts that fired")
                         .containsExactlyInAnyOrderElementsOf(step.alerts());
             });
         }
         report.addStep(
                 name, start, sells && business != null ? business.tills() : List.of(), step.alerts(), fired, pending);
+    }
+
+    private static boolean isOptional(String alert, Step step) {
+        return alert.equals(VALIDATOR_ABSENT)
+                || (alert.equals(UNCONFIRMED) && step.name().equals("restore"));
     }
 
     private void assertSalesGoOn(Instant start) {

@@ -9,12 +9,14 @@ import dev.rensa.client.amount.Quantity;
 import dev.rensa.client.error.PaymentFailedException;
 import dev.rensa.client.error.RefusalException;
 import dev.rensa.client.error.SaleFailedException;
+import dev.rensa.client.error.UnknownOutcomeException;
 import dev.rensa.client.view.ShopSale;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -167,9 +169,9 @@ final class Till implements Runnable {
             if (!sale.isEarned()) {
                 throw new SaleFailedException("the earning of " + visit.key(), sale.json());
             }
-        } catch (RefusalException e) {
+        } catch (RefusalException | UnknownOutcomeException e) {
             // An earlier attempt has begun the refund, which may still be open.
-            if (!visit.isUndone() || !e.code().equals("order-undone")) {
+            if (!visit.isUndone() || refusalIn(e).filter(it -> it.code().equals("order-undone")).isEmpty()) {
                 throw e;
             }
         }
@@ -177,6 +179,15 @@ final class Till implements Runnable {
             reader.desk().refund(visit.key()).sendAndWait();
         }
         return Outcome.PAID;
+    }
+
+    /** The refusals of the last release have no outcome, so the library wraps them. */
+    private static Optional<RefusalException> refusalIn(RuntimeException failure) {
+        return switch (failure) {
+            case RefusalException refusal -> Optional.of(refusal);
+            case UnknownOutcomeException unknown -> unknown.refusal();
+            default -> Optional.empty();
+        };
     }
 
     private static Quantity points(long number) {

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 class LaptopsGuideIT {
 
     private static final String MINING = " --mine";
-    private static final String FIRST_START = "up --mine --listen 192.0.2.10";
+    private static final String FIRST_START = "--listen 192.0.2.10";
 
     @TempDir
     Path work;

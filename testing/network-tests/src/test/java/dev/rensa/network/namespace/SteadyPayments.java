@@ -14,18 +14,21 @@ import java.util.concurrent.TimeUnit;
 /** Pays one coin about every second from a computer's only wallet. It never repeats a request, so every failure shows. */
 final class SteadyPayments implements AutoCloseable {
 
+    /** The members' network has no faucet, so {@code up} has written this key. */
+    private static final String KEY = "-H \"X-Rensa-Api-Key: $(cat .rensa/wallet/admin.key)\" ";
+
     private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
     private final List<JsonNode> answers = new CopyOnWriteArrayList<>();
 
     SteadyPayments(Computer payer, String recipient) {
-        String wallet = payer.curl(Computer.WALLET + "/wallets")
+        String wallet = payer.curl(KEY + Computer.WALLET + "/wallets")
                 .requiredAt("/wallets/0/id")
                 .asText();
         String request = """
             -H 'Content-Type: application/json' -H 'Prefer: wait=60' -d '{"recipient":"%s","coins":"1"}' %s/wallets/%s/transfers\
             """.formatted(recipient, Computer.WALLET, wallet);
         var _ = timer.scheduleWithFixedDelay(
-                () -> answers.add(payer.curl(request + " -H 'Idempotency-Key: steady-" + answers.size() + "'")),
+                () -> answers.add(payer.curl(KEY + request + " -H 'Idempotency-Key: steady-" + answers.size() + "'")),
                 0,
                 1,
                 TimeUnit.SECONDS);

@@ -40,8 +40,7 @@ import java.util.Optional;
 
 /**
  * A validator, a follower, a wallet on PostgreSQL and an explorer, set up as docs/operate/production.md asks. Each
- * service keeps its plain port beside the one with TLS, so that a test can compare them. Follower and explorer have
- * typos in their settings.
+ * service keeps its plain port beside the one with TLS, so that a test can compare them.
  */
 final class GuardedNetwork implements AutoCloseable {
 

@@ -64,10 +64,7 @@ final class StoryReader {
         recordPayments("received", RECEIVED_STATES);
         pages("/wallets?", "after", "wallets");
         pages("/approvals?asset=all&", "before", "approvals");
-        if (!wallet.wasRestored()) {
-            // The last release has no entry for the confirmation of a restore.
-            pages("/audit?", "before", "entries");
-        }
+        recordAudit();
         for (Party party : Party.ALL) {
             String path = wallet.path(party);
             recordBooks(path, "", height);
@@ -83,6 +80,21 @@ final class StoryReader {
             assets.forEach(asset -> recordBooks(path, "asset=" + asset + "&", height));
         }
         assets.forEach(this::recordAsset);
+    }
+
+    /** The last release has no entry for the confirmation of a restore, so the pages would differ after one. */
+    private void recordAudit() {
+        if (wallet.wasRestored()) {
+            List<JsonNode> entries = wallet.http()
+                    .get("/audit?limit=1000")
+                    .required("entries")
+                    .valueStream()
+                    .filter(entry -> !entry.path("action").asText().equals("restore-confirmed"))
+                    .toList();
+            run.transcript().add("/audit", JsonNodeFactory.instance.arrayNode().addAll(entries));
+        } else {
+            pages("/audit?", "before", "entries");
+        }
     }
 
     private void recordPayments(String list, List<String> states) {
