@@ -213,7 +213,7 @@ wallet:
     existingSecret: ""
     # -- Key within the Secret
     key: backup-passphrase
-    # -- Schedule of the backup. A restore loses the wallets and cards that were made after the last run
+    # -- Schedule of the backup. A restore loses the cards, API keys and imported wallets that were added after the last run
     schedule: "5 * * * *"
     # -- Number of backups to keep
     keep: 24
@@ -404,7 +404,7 @@ ingress:
 httpRoute:
   # -- Whether to create an HTTPRoute for each host below
   enabled: false
-  # -- Gateways of the routes. In production each must name its HTTPS listener, with `sectionName` or `port: 443`
+  # -- Gateways of the routes. In production each needs `port: 443`, or a `sectionName` that contains `https`
   parentRefs: []
   # -- Longest time for a response. `0s` sets no limit, which event streams and backups need. Leave it empty for GKE's gateway, or if the Gateway API is older than 1.2
   requestTimeout: 0s

@@ -39,9 +39,9 @@ Helm renders the files of a folder in reverse order, so values that cannot work 
 {{- end }}
 {{- if $v.httpRoute.enabled }}
 {{- range $v.httpRoute.parentRefs }}
-{{- /* A route without a listener gets all listeners of its gateway. */}}
-{{- if not (or (eq (int .port) 443) (and .sectionName (ne (toString .sectionName) "http") (ne (int .port) 80))) }}
-{{- $risks = append $risks (list "routeWithoutTls" (printf "The gateway %s may serve the routes without TLS. Name its HTTPS listener with sectionName or port: 443 in httpRoute.parentRefs" .name)) }}
+{{- /* A route without a listener gets all listeners of its gateway. Traefik calls its own web and websecure. */}}
+{{- if not (or (eq (int .port) 443) (regexMatch "https|^websecure$" (toString .sectionName))) }}
+{{- $risks = append $risks (list "routeWithoutTls" (printf "The gateway %s may serve the routes without TLS. In httpRoute.parentRefs, set port: 443, or a sectionName that contains https" .name)) }}
 {{- end }}
 {{- end }}
 {{- end }}
@@ -78,8 +78,15 @@ Helm renders the files of a folder in reverse order, so values that cannot work 
 {{- /* An explorer without a volume has an emptyDir of this size. */}}
 {{- $needsSize := or $isNode (not (or $c.postgresql.enabled $c.persistence.existingClaim)) }}
 {{- if and $needsSize (not $c.persistence.size) }}
-{{- $claim := printf (ternary "data-%s-%s-0" "%s-%s" $isNode) $name $component }}
-{{- $present := lookup "v1" "PersistentVolumeClaim" $.Release.Namespace $claim | dig "spec" "resources" "requests" "storage" "" }}
+{{- $object := printf "%s-%s" $name $component }}
+{{- $claim := dict }}
+{{- if $isNode }}
+{{- /* An archive node's own claim is larger than this value. */}}
+{{- range lookup "apps/v1" "StatefulSet" $.Release.Namespace $object | dig "spec" "volumeClaimTemplates" list }}{{ $claim = . }}{{ end }}
+{{- else }}
+{{- $claim = lookup "v1" "PersistentVolumeClaim" $.Release.Namespace $object }}
+{{- end }}
+{{- $present := $claim | dig "spec" "resources" "requests" "storage" "" }}
 {{- $advice := printf "Choose it with docs/operate/sizing.md. To upgrade an installation that has never set it, use %s, and enlarge the volume afterwards." (include "rensa.size" (list $ $component)) }}
 {{- if $present }}
 {{- $advice = printf "Set it to %v, which the volume has now. To enlarge it afterwards, see docs/operate/kubernetes.md#a-larger-volume." $present }}
@@ -96,6 +103,13 @@ Helm renders the files of a folder in reverse order, so values that cannot work 
 {{- end }}
 {{- if and $v.wallet.enabled (not $hasKey) }}
 {{- $faults = append $faults "The wallet admits nobody without a key. Create a Secret (kubectl create secret generic NAME --from-literal=admin-key=$(openssl rand -hex 32)), and name it in wallet.admin.existingSecret." }}
+{{- end }}
+{{- $hasNodeKey := or (include "rensa.ownAdminKeys" .) $v.node.admin.existingSecret $v.node.extraEnvFrom }}
+{{- range list "rensa.admin-key" "rensa.admin-key-file" }}
+{{- $hasNodeKey = or $hasNodeKey (include "rensa.overriddenAt" (list $ "node" .)) }}
+{{- end }}
+{{- if and (include "rensa.validatorsSecret" .) (not $hasNodeKey) }}
+{{- $faults = append $faults "Without an admin key, nobody can end a standstill or change the validators. Set node.validators.ownAdminKeys=true, and add the keys to their Secret (docs/operate/kubernetes.md#keys-of-validators)." }}
 {{- end }}
 {{- range $risks }}
 {{- if not (get $v.allowUnsafe (first .)) }}

@@ -2,8 +2,10 @@ package dev.rensa.wallet.api;
 
 import dev.rensa.service.http.BodySizeGuard;
 import io.quarkus.vertx.http.runtime.filters.Filters;
+import io.vertx.core.http.HttpClosedException;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
+import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 import io.vertx.ext.web.handler.BodyHandler;
 import jakarta.enterprise.event.Observes;
@@ -35,6 +37,15 @@ class SmallBodies {
 
     void install(@Observes Filters filters) {
         filters.register(this::read, AFTER_THE_LIMITS);
+    }
+
+    /** The framework would log an error. The reader fails with status 200, unlike a call to another server. */
+    void ignoreClientsThatHangUp(@Observes Router router) {
+        router.route().failureHandler(request -> {
+            if (request.statusCode() != 200 || !(request.failure() instanceof HttpClosedException)) {
+                request.next();
+            }
+        });
     }
 
     void read(RoutingContext request) {

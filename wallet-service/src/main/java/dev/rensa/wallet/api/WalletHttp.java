@@ -14,6 +14,7 @@ import dev.rensa.service.http.HttpRules;
 import dev.rensa.service.http.ProblemException;
 import dev.rensa.service.http.QueryRules;
 import dev.rensa.service.http.SecondListener;
+import dev.rensa.service.http.StatusProblems;
 import dev.rensa.service.http.StrictJson;
 import dev.rensa.service.node.NodeUnavailableException;
 import dev.rensa.wallet.api.common.PlainText;
@@ -35,6 +36,7 @@ import jakarta.inject.Provider;
 import jakarta.inject.Singleton;
 import jakarta.ws.rs.WebApplicationException;
 import jakarta.ws.rs.core.HttpHeaders;
+import java.io.IOException;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -61,6 +63,8 @@ class WalletHttp implements HttpRules {
             false, (_, value) -> value.isBlank(), HttpProblem.MALFORMED_REQUEST, HttpProblem.MALFORMED_REQUEST);
 
     private static final String FORM_PARSER = "org.jboss.resteasy.reactive.server.core.multipart.";
+
+    private static final String CLIENT_STREAMS = "org.jboss.resteasy.reactive.server.vertx.";
 
     private static final String REPEAT =
             "; whether the request was accepted is not known: repeat it with the same Idempotency-Key";
@@ -135,8 +139,9 @@ class WalletHttp implements HttpRules {
                 new ProblemException(WalletProblem.BUSY, why + "; nothing was changed, try again");
             case RequestTakenException _ -> new ProblemException(WalletProblem.BUSY, why);
             case WriterTimeoutException _ -> new ProblemException(WalletProblem.NO_ANSWER_IN_TIME, why + REPEAT);
+            case IOException _ when isThrownIn(CLIENT_STREAMS, e) -> StatusProblems.unreadable();
             default ->
-                isOfTheFormParser(e)
+                isThrownIn(FORM_PARSER, e)
                         ? ProblemException.malformed("the body is not valid multipart/form-data, or is truncated")
                         : null;
         };
@@ -152,12 +157,12 @@ class WalletHttp implements HttpRules {
         };
     }
 
-    /** The framework has no public type for a malformed form. Disk errors are not client errors. */
-    private static boolean isOfTheFormParser(Throwable e) {
+    /** The framework has no public type for a malformed form or a lost client. Disk errors are not client errors. */
+    private static boolean isThrownIn(String packageName, Throwable e) {
         StackTraceElement[] trace = e.getStackTrace();
         return !(e instanceof WebApplicationException)
                 && trace.length > 0
-                && trace[0].getClassName().startsWith(FORM_PARSER);
+                && trace[0].getClassName().startsWith(packageName);
     }
 
     private static String sentence(Throwable e) {

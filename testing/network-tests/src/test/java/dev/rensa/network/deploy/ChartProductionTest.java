@@ -44,6 +44,7 @@ class ChartProductionTest {
                 "routeWithoutTls | " + GATEWAY + "httpRoute.hosts.wallet=w.org",
                 "routeWithoutTls | " + GATEWAY
                         + "httpRoute.hosts.wallet=w.org,httpRoute.parentRefs[0].sectionName=http",
+                "routeWithoutTls | " + GATEWAY + "httpRoute.hosts.wallet=w.org,httpRoute.parentRefs[0].sectionName=web",
                 "routeWithoutTls | wallet.service.type=LoadBalancer",
                 "routeWithoutTls | node.service.type=NodePort,allowUnsafe.ledgerWithoutSignIn=true",
                 "routeWithoutTls | " + SIGN_IN + "wallet.tls.existingSecret=t",
@@ -64,6 +65,8 @@ class ChartProductionTest {
                 NO_VALIDATORS + ",node.mining.enabled=false",
                 INGRESS + "ingress.tlsSecret=t,ingress.hosts.wallet=w.org",
                 GATEWAY + "httpRoute.parentRefs[0].sectionName=https,httpRoute.hosts.wallet=w.org",
+                GATEWAY + "httpRoute.parentRefs[0].sectionName=websecure,httpRoute.hosts.wallet=w.org",
+                "node.validators.ownAdminKeys=false,node.admin.existingSecret=shared",
                 SIGN_IN + "wallet.tls.existingSecret=t,signIn.tlsSecret=t",
                 "wallet.service.type=LoadBalancer,wallet.tls.existingSecret=t",
                 "wallet.enabled=false,wallet.backup.existingClaim=,wallet.persistence.size=",
@@ -77,13 +80,13 @@ class ChartProductionTest {
     @Test
     void shouldListEverythingThatIsMissingAtOnce() {
         String values = "node.persistence.size=,wallet.persistence.size=,explorer.persistence.size=,"
-                + "backup.existingClaim=,wallet.admin.existingSecret=";
+                + "backup.existingClaim=,wallet.admin.existingSecret=,node.validators.ownAdminKeys=false";
 
         assertThat(render(values).errors())
                 .containsPattern("node.persistence.size is missing.* use 10Gi")
                 .containsPattern("wallet.persistence.size is missing.* use 1Gi")
                 .containsPattern("explorer.persistence.size is missing.* use 5Gi")
-                .contains("backup.existingClaim", "wallet.admin.existingSecret");
+                .contains("backup.existingClaim", "wallet.admin.existingSecret", "node.validators.ownAdminKeys");
     }
 
     @Test
@@ -94,6 +97,19 @@ class ChartProductionTest {
 
         assertThatThrownBy(() -> claim.render(directory, QUORUM, CHECKS, "wallet.persistence.size="))
                 .hasMessageContaining("wallet.persistence.size is missing. Set it to 7Gi");
+    }
+
+    @Test
+    void shouldNameTheSizeOfTheNodesAndNotThatOfAnArchive() {
+        ExistingObject archive = new ExistingObject("persistentvolumeclaims/data-rensa-node-0", """
+            {"apiVersion": "v1", "kind": "PersistentVolumeClaim",
+             "spec": {"resources": {"requests": {"storage": "500Gi"}}}}""");
+        ExistingObject nodes = new ExistingObject(
+                "statefulsets/rensa-node",
+                Scenario.DEFAULT.object("StatefulSet", "rensa-node").tree().toString());
+
+        assertThatThrownBy(() -> archive.render(directory, QUORUM, CHECKS, "node.persistence.size=", nodes))
+                .hasMessageContaining("node.persistence.size is missing. Set it to 10Gi");
     }
 
     @Test

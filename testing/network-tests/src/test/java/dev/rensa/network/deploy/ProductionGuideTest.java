@@ -34,7 +34,7 @@ class ProductionGuideTest {
                         KubeTools.CHART.toString(),
                         "--values=" + values,
                         "--set=production=true,genesis.existingConfigMap=" + GENERATED,
-                        "--set=node.validators.existingSecret=" + GENERATED,
+                        "--set=node.validators.ownAdminKeys=true,node.validators.existingSecret=" + GENERATED,
                         "--set=wallet.admin.existingSecret=" + GENERATED,
                         "--set=wallet.masterSecret.existingSecret=" + GENERATED)
                 .orFail());
