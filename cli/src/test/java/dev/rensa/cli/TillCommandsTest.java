@@ -67,6 +67,28 @@ class TillCommandsTest {
     }
 
     @Test
+    void shouldNotCallASaleUnpaidThatTheLedgerHas() {
+        wallet.on("POST /sales", 409, "{'status':409,'code':'order-paid','outcome':'key-used'}");
+
+        CliRun run = run(CHARGE);
+
+        assertThat(run.status()).isEqualTo(4);
+        assertThat(run.err()).contains("Do not charge this purchase again");
+    }
+
+    @Test
+    void shouldLetTheWalletSayWhetherTheRefundOfAnUnknownSaleIsUnpaid() {
+        String refund = "refund 30 POINT --order 7 --idempotency-key r1";
+        wallet.on("GET /sales/7", 404, "{'status':404,'code':'unknown-order'}");
+
+        wallet.on("POST /sales/7/refunds", 404, "{'status':404,'code':'unknown-order'}");
+        assertThat(run(refund).status()).isEqualTo(4);
+
+        wallet.on("POST /sales/7/refunds", 404, "{'status':404,'code':'unknown-order','outcome':'unpaid'}");
+        assertThat(run(refund).status()).isEqualTo(1);
+    }
+
+    @Test
     void shouldReportThatAStandstillChargedNothing() {
         wallet.on("POST /sales", 503, "{'status':503,'code':'standstill','detail':'it makes no blocks'}");
 

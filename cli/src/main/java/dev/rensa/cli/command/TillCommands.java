@@ -306,6 +306,12 @@ public final class TillCommands {
             try (var _ = session.terminal().progress("Waiting for finality")) {
                 return sendAndWait.apply(Duration.ofSeconds(timeoutSeconds));
             } catch (RefusalException e) {
+                if (e.reason() == RefusalReason.ORDER_PAID) {
+                    throw new CommandFailure(
+                            ExitStatus.OPEN,
+                            e.code(),
+                            "The ledger already has order " + number + ". Do not charge this purchase again.");
+                }
                 if (e.reason() != RefusalReason.ORDER_OF_EARLIER_DAY) {
                     throw e;
                 }

@@ -43,8 +43,9 @@ final class RefusalAdvice {
             case "unknown-payment" -> "No received payment has this id.";
             case "unknown-approval" -> "No approval has this id.";
             case "unknown-key" -> "No active key has this id.";
-            case "more-than-held" -> "The hold has less than this amount, or another asset.";
-            case "partial-exchange" -> "This hold has a price, so nothing was taken.";
+            case "more-than-held" -> "The hold has less than this amount.";
+            case "other-asset" -> "The hold has another asset.";
+            case "hold-has-price" -> "This hold has a price, so nothing was taken.";
             case String code when code.equals("insufficient-funds") && problem.has("availableMon") -> coinShortage();
             case String code when problem.has("limitMon") -> coinLimit(code);
             default -> Display.sentence(problem.findText("cause").orElse(refusal.detail()));
@@ -103,8 +104,8 @@ final class RefusalAdvice {
             case "order-taken" -> "Repeat that sale unchanged, or give a new --order.";
             case "unknown-order" -> terminal.command("sales") + " shows the order numbers.";
             case "unknown-hold" -> terminal.command("hold list WALLET") + " shows the open ones.";
-            case "more-than-held" -> terminal.command("hold show") + " shows how much.";
-            case "partial-exchange" -> terminal.command("hold accept") + " shows the price, and pays it.";
+            case "more-than-held", "other-asset" -> terminal.command("hold show") + " shows what it has.";
+            case "hold-has-price" -> terminal.command("hold accept") + " shows the price, and pays it.";
             case "unknown-key" -> terminal.command("key list") + " shows the ids.";
             default -> "";
         };

@@ -105,8 +105,11 @@ public final class TillRefundOrder {
         try {
             sale = till.get(order, Duration.ZERO).json();
         } catch (RefusalException refusal) {
-            // Only a missing sale shows that no earlier call has refunded it.
-            throw refusal.reason() == RefusalReason.UNKNOWN_ORDER ? refusal : new UnknownOutcomeException(refusal, key);
+            if (refusal.reason() == RefusalReason.UNKNOWN_ORDER) {
+                // The refusal of the refund itself says whether the wallet may have lost the sale.
+                return;
+            }
+            throw new UnknownOutcomeException(refusal, key);
         }
         if (!quantity.asset().equals(sale.text("symbol")) && !quantity.asset().equals(sale.text("asset"))) {
             throw new IllegalArgumentException(

@@ -104,12 +104,14 @@ public final class TransferSubmitter {
 
     /**
      * What an earlier request with this key has become, from the database alone. Another request with it is refused.
+     * A refused approval is no such record, because the database may have lost its consent and its payment.
      *
      * @param hash of the present request; asked only if the key is known
      */
     public Optional<Result> earlier(BlockHash network, WalletId wallet, String key, Supplier<String> hash) {
         return approvals
                 .findEarlier(network, wallet, key, hash)
+                .filter(approval -> !approval.isRefused())
                 .<Result>map(Result.NeedsApproval::new)
                 .or(() -> transfers.findByIdempotencyKeys(network, wallet, List.of(key)).stream()
                         .findFirst()

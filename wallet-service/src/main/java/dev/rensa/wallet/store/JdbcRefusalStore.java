@@ -22,6 +22,9 @@ public final class JdbcRefusalStore implements RefusalStore {
     /** Far longer than an attempt can stall. */
     private static final Duration KEPT = Duration.ofDays(7);
 
+    /** Each refusal deletes this many old ones at most, so that none holds up payments after a flood. */
+    private static final int MAX_DELETED = 100;
+
     private final Database database;
 
     public JdbcRefusalStore(Database database) {
@@ -37,7 +40,14 @@ public final class JdbcRefusalStore implements RefusalStore {
                 return false;
             }
             long nowMillis = sql.number("SELECT " + now);
-            sql.update("DELETE FROM refusal WHERE refused_at < ?", nowMillis - KEPT.toMillis());
+            long keptFrom = nowMillis - KEPT.toMillis();
+            // PostgreSQL checks only the outer condition again if another replica has just renewed a row.
+            sql.update(
+                    "DELETE FROM refusal WHERE refused_at < ? AND request IN"
+                            + " (SELECT request FROM refusal WHERE refused_at < ? ORDER BY refused_at LIMIT ?)",
+                    keptFrom,
+                    keptFrom,
+                    MAX_DELETED);
             sql.update(
                     "INSERT INTO refusal (request, refused_at) VALUES (?, ?)"
                             + " ON CONFLICT (request) DO UPDATE SET refused_at = excluded.refused_at",

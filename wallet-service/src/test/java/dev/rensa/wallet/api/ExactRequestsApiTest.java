@@ -98,6 +98,8 @@ class ExactRequestsApiTest {
             POST | /webhooks              | {'label':'a','url':'http://127.0.0.1','types':null}    | `types` is null
             PUT  | /wallets/faucet/policy | {'recipients':null}                                    | `recipients` is null
             PUT  | /wallets/faucet/policy | {'assets':[{'asset':'A','maxDay':null}]}               | `maxDay` is null
+            POST | /wallets/faucet/holds  | {'coins':'1','price':null}                             | `price` is null
+            POST | /wallets/faucet/operations | {'operations':[{'definition':{'cap':null}}]}       | `cap` is null
             POST | /ledger/adopt          | {'payAgain':1}                                         | `true` or `false`
             POST | /ledger/adopt          | {'payAgain':'true'}                                    | `true` or `false`
             """)

@@ -105,9 +105,9 @@ class HoldsApiTest {
                 .isEqualTo(today.plusDays(60).toString());
         assertThat(get("/wallets/" + cafe + "/assets").<String, Object>getMap("assets[0]"))
                 .containsAllEntriesOf(Map.of("amount", 410, "held", 90));
-        refused(post(hotel, "/" + id + "/take", "k", ""), 422, "partial-exchange");
+        refused(post(hotel, "/" + id + "/take", "k", ""), 422, "hold-has-price");
         String deposit = place("'asset':'%s','amount':200,'seconds':3600".formatted(points));
-        refused(post(hotel, "/" + deposit + "/take", "k", "'amount':100"), 422, "more-than-held");
+        refused(post(hotel, "/" + deposit + "/take", "k", "'amount':100"), 422, "other-asset");
 
         finish(post(hotel, "/" + id + "/accept", "k", ""));
 

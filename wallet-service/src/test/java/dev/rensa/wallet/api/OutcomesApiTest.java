@@ -9,10 +9,13 @@ import dev.rensa.wallet.fixture.AssetSteps;
 import dev.rensa.wallet.fixture.FakeChain;
 import dev.rensa.wallet.fixture.FakeNetwork;
 import dev.rensa.wallet.fixture.WalletSteps;
+import dev.rensa.wallet.store.WalletDatabase;
+import dev.rensa.wallet.transfer.recovery.RestoreReview;
 import io.quarkus.test.common.QuarkusTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.http.ContentType;
 import io.restassured.response.ValidatableResponse;
+import jakarta.inject.Inject;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -23,6 +26,12 @@ import org.junit.jupiter.api.Test;
 class OutcomesApiTest {
 
     FakeChain chain;
+
+    @Inject
+    WalletDatabase database;
+
+    @Inject
+    RestoreReview review;
 
     private String payer;
     private String payment;
@@ -72,6 +81,23 @@ class OutcomesApiTest {
             post("transfers", "transfers", payment.formatted("2")).body("outcome", equalTo("key-used"));
         } finally {
             WalletSteps.unlockVault();
+        }
+    }
+
+    @Test
+    void shouldNotCallTheRequestOfAnAccountUnpaidThatARestoreMayHaveLost() {
+        String ofLostAccount = payment.formatted("1").replace("}", ",'account':7}");
+        post("transfers", "k", ofLostAccount).body("code", equalTo("unknown-account"), "outcome", equalTo("unpaid"));
+        database.update("INSERT INTO restore_review (id, cause, lost_from, lost_until, compared, confirmed_at)"
+                + " VALUES (1, 'restore', 1000, 2000, 1, 3000)");
+        try {
+            review.refresh();
+
+            post("transfers", "k", ofLostAccount).body("code", equalTo("unknown-account"), "outcome", nullValue());
+            post("transfers", "k", payment.formatted("9000")).body("outcome", equalTo("unpaid"));
+        } finally {
+            database.update("DELETE FROM restore_review");
+            review.refresh();
         }
     }
 

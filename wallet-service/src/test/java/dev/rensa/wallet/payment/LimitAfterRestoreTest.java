@@ -144,6 +144,7 @@ class LimitAfterRestoreTest {
 
         for (int repetition = 0; repetition < 2; repetition++) {
             assertThat(pay("paid", 20)).isInstanceOf(TransferSubmitter.Result.Accepted.class);
+            settle();
             assertThat(pay("unpaid", 20))
                     .isInstanceOfSatisfying(
                             TransferSubmitter.Result.NeedsApproval.class,
@@ -151,6 +152,9 @@ class LimitAfterRestoreTest {
             settle();
         }
         assertThat(chain.nextNonce(payer.key())).isEqualTo(nonce);
+        String hash = prepare("paid", 20).request().requestHash();
+        assertThat(BenchOrders.transfers(wallet, rules()).earlier(chain.network(), payer.wallet(), "paid", () -> hash))
+                .containsInstanceOf(TransferSubmitter.Result.Accepted.class);
     }
 
     private void setLimit(@Nullable Long approvalAbove) {

@@ -109,7 +109,11 @@ public enum RefusalReason {
     NOT_PAYEE,
     /** The amount exceeds the hold. */
     MORE_THAN_HELD,
-    /** The hold has a price, so it can only be accepted as a whole. */
+    /** The hold has another asset than the take names. */
+    OTHER_ASSET,
+    /** The hold has a price, so it cannot be taken, but only accepted. */
+    HOLD_HAS_PRICE,
+    /** A transaction takes only a part of a hold with a price. */
     PARTIAL_EXCHANGE,
     /** Before the deadline, only the payee can release a hold. */
     HOLD_NOT_LATE,

@@ -70,12 +70,15 @@ final class HoldWriter {
     Coins take(String id, JsonObject part) {
         JsonObject terms = takeable(id);
         if (terms.has("price")) {
-            throw new JointException("partial-exchange", "This hold has a price, so it can only be accepted.");
+            throw new JointException("hold-has-price", "This hold has a price, so it can only be accepted.");
         }
         BodyWriter out = write("take", terms);
         JsonObject held = terms.object("held");
         JsonObject taken = amount(part);
-        if (!taken.findText("asset").equals(held.findText("asset")) || taken.number("amount") > held.number("amount")) {
+        if (!taken.findText("asset").equals(held.findText("asset"))) {
+            throw new JointException("other-asset", "The hold has another asset.");
+        }
+        if (taken.number("amount") > held.number("amount")) {
             throw new JointException("more-than-held", "The hold has less than this amount.");
         }
         out.u64(taken.number("amount"));

@@ -103,8 +103,8 @@ class HoldsIT {
                 .extracting(HoldDetails::id)
                 .containsExactly(ofCoins);
         assertThat(airline.holdings(mile).getFirst().onHold()).isEqualTo(miles(500));
-        assertThat(refusalOf(cafe.holds().take(offer, miles(500)))).isEqualTo(RefusalReason.PARTIAL_EXCHANGE);
-        assertThat(refusalOf(cafe.holds().take(ofCoins, miles(1)))).isEqualTo(RefusalReason.MORE_THAN_HELD);
+        assertThat(refusalOf(cafe.holds().take(offer, miles(500)))).isEqualTo(RefusalReason.HOLD_HAS_PRICE);
+        assertThat(refusalOf(cafe.holds().take(ofCoins, miles(1)))).isEqualTo(RefusalReason.OTHER_ASSET);
 
         cafe.holds().accept(offer).sendAndWait();
 

@@ -81,7 +81,7 @@ class JointLedgerIT {
 
             Quantity miles = Quantity.of(500, symbol);
             String offer = place(cafe, NewHold.of(miles, treasury.address()).price(Coins.of(2)));
-            assertThat(codeOf(() -> order.take(offer, miles))).isEqualTo("partial-exchange");
+            assertThat(codeOf(() -> order.take(offer, miles))).isEqualTo("hold-has-price");
             assertThat(carryOut(ledger, order.accept(offer)))
                     .containsSubsequence("PAY         2 RNS", "TAKE        " + miles, "  last day  " + lastDay);
 

@@ -1,11 +1,13 @@
 package dev.rensa.wallet.api.asset;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
 import dev.rensa.protocol.api.TextFormats;
 import dev.rensa.protocol.asset.AssetDefinition;
 import dev.rensa.protocol.execution.OperationRules;
 import dev.rensa.protocol.transaction.AssetBody;
 import dev.rensa.protocol.transaction.Memo;
+import dev.rensa.service.http.NullRefusal;
 import dev.rensa.service.http.ProblemException;
 import dev.rensa.wallet.api.common.WalletInputs;
 import dev.rensa.wallet.asset.Validity;
@@ -94,7 +96,8 @@ public final class AssetBodies {
             @Schema(minimum = "-720", maximum = "840", examples = "540") @Nullable
             Integer utcOffsetMinutes,
 
-            @Schema(minimum = "1") @Nullable Long cap,
+            @JsonDeserialize(using = NullRefusal.class) @Schema(minimum = "1") @Nullable
+            Long cap,
 
             @Nullable Boolean transferable,
 

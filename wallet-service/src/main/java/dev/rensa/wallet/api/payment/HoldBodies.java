@@ -1,7 +1,9 @@
 package dev.rensa.wallet.api.payment;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
 import dev.rensa.protocol.transaction.HoldTerms;
+import dev.rensa.service.http.NullRefusal;
 import dev.rensa.wallet.api.common.WalletInputs;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
@@ -30,7 +32,8 @@ public final class HoldBodies {
             @Schema(pattern = WalletInputs.LAST_DAY, examples = "2027-03-31") @Nullable
             String lastDay,
 
-            @Nullable NewPrice price,
+            @JsonDeserialize(using = NullRefusal.class) @Nullable
+            NewPrice price,
 
             @Schema(
                     implementation = Long.class,

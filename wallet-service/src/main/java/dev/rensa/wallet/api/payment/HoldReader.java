@@ -18,6 +18,7 @@ import dev.rensa.wallet.asset.Placeholders;
 import dev.rensa.wallet.asset.RequestedHolds;
 import dev.rensa.wallet.node.Assets;
 import dev.rensa.wallet.node.Nodes;
+import dev.rensa.wallet.problem.WalletProblem;
 import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.util.function.Supplier;
@@ -58,14 +59,14 @@ final class HoldReader {
         // The payer chooses the terms, so a payee who only charges must not pay a price, or get other points.
         if (terms.hasPrice()) {
             throw new ProblemException(
-                    RejectionReason.PARTIAL_EXCHANGE,
+                    WalletProblem.HOLD_HAS_PRICE,
                     "the hold has a price: to pay it and take everything, accept the offer");
         }
         AssetId expected =
                 body.asset() == null ? AssetId.ZERO : lookup.named(body.asset()).id();
         if ((body.asset() != null || size.isGiven()) && !expected.equals(held.asset())) {
             throw new ProblemException(
-                    RejectionReason.MORE_THAN_HELD,
+                    WalletProblem.OTHER_ASSET,
                     body.asset() == null
                             ? "the hold has no coins: name the `asset` that you expect"
                             : "the hold has no " + body.asset());

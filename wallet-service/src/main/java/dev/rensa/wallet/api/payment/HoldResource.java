@@ -138,7 +138,7 @@ public class HoldResource {
     @APIResponse(
             responseCode = "422",
             description =
-                    "unknown-hold, not-payee, more-than-held, partial-exchange, deadline-passed, insufficient-funds, "
+                    "unknown-hold, not-payee, more-than-held, other-asset, hold-has-price, deadline-passed, insufficient-funds, "
                             + "account-frozen, not-member, idempotency-key-reused, asset-not-allowed, "
                             + WalletProblem.LIMIT_CODES)
     public Response takeHold(

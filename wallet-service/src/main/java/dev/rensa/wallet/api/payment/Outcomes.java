@@ -8,6 +8,7 @@ import dev.rensa.wallet.problem.WalletProblem;
 import dev.rensa.wallet.transfer.Attempt;
 import dev.rensa.wallet.transfer.RefusalStore;
 import dev.rensa.wallet.transfer.TransferRefusedException;
+import dev.rensa.wallet.transfer.recovery.RecoveryPhase;
 import io.quarkus.vertx.http.runtime.CurrentVertxRequest;
 import io.quarkus.vertx.http.runtime.filters.Filters;
 import io.vertx.core.http.HttpMethod;
@@ -26,6 +27,7 @@ import org.jboss.logging.Logger;
  *
  * <ol>
  *   <li>The refusal is noted, which ends every earlier {@link Attempt} that has not committed.
+ *   <li>No transaction that the database has lost is still unread, or waits at a node.
  *   <li>Neither the ledger nor the database has the request.
  * </ol>
  */
@@ -42,14 +44,23 @@ public final class Outcomes {
             WalletProblem.ORDER_PAID.code(),
             WalletProblem.ORDER_OF_EARLIER_DAY.code());
 
+    /** The wallet does not look in the ledger for an account or a customer that a loss of data has taken. */
+    private static final Set<String> OF_MISSING_PAYERS = Set.of(
+            WalletProblem.UNKNOWN_ACCOUNT.code(),
+            WalletProblem.WATCH_ONLY.code(),
+            WalletProblem.UNKNOWN_CARD.code(),
+            WalletProblem.UNKNOWN_ORDER.code());
+
     private static final Logger LOG = Logger.getLogger(Outcomes.class);
 
     private final RefusalStore refusals;
+    private final RecoveryPhase phase;
     private final ProblemMappers problems;
     private final CurrentVertxRequest request;
 
-    Outcomes(RefusalStore refusals, ProblemMappers problems, CurrentVertxRequest request) {
+    Outcomes(RefusalStore refusals, RecoveryPhase phase, ProblemMappers problems, CurrentVertxRequest request) {
         this.refusals = refusals;
+        this.phase = phase;
         this.problems = problems;
         this.request = request;
     }
@@ -82,7 +93,7 @@ public final class Outcomes {
             if (OF_USED_KEYS.contains(refusal.problem().code())) {
                 throw refusal.withOutcome(Problem.KEY_USED);
             }
-            throw endsRequest(refusal.problem()) && isUnpaid(attempt, isUnknown)
+            throw endsRequest(refusal.problem()) && !mayBeLost(refusal.problem()) && isUnpaid(attempt, isUnknown)
                     ? refusal.withOutcome(Problem.UNPAID)
                     : refusal;
         }
@@ -95,9 +106,14 @@ public final class Outcomes {
                 : problem.code().equals(WalletProblem.STANDSTILL.code());
     }
 
+    private boolean mayBeLost(Problem problem) {
+        return OF_MISSING_PAYERS.contains(problem.code())
+                && phase.review().last().isPresent();
+    }
+
     private boolean isUnpaid(Attempt attempt, BooleanSupplier isUnknown) {
         try {
-            return refusals.note(attempt) && isUnknown.getAsBoolean();
+            return refusals.note(attempt) && phase.knowsAllTransactions() && isUnknown.getAsBoolean();
         } catch (RuntimeException e) {
             LOG.debugf(e, "the outcome of a refused request stays open");
             return false;

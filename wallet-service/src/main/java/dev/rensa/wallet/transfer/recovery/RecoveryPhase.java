@@ -149,6 +149,14 @@ public final class RecoveryPhase {
         return leases.hasOwnCommits() && allows(RecoveryNeed.NOT_FOUND);
     }
 
+    /** Whether the database has every transaction that its accounts have signed, as a transfer or as forgotten. */
+    public boolean knowsAllTransactions() {
+        // The reports of the own nodes are set before the wait for them ends, so they are read last.
+        return leases.hasOwnCommits()
+                && allows(RecoveryNeed.COMPLETE_HISTORY)
+                && mempools.nextNonces().isEmpty();
+    }
+
     /** Refuses with {@code busy} at once, unless the answer is known. */
     public void requireNow(boolean isKnown) {
         if (!isKnown) {

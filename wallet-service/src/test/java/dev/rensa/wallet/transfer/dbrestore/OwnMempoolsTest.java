@@ -100,6 +100,20 @@ class OwnMempoolsTest {
     }
 
     @Test
+    void shouldKnowAllTransactionsOnlyWhenBlocksHaveTheReportedOnes() throws IOException {
+        loseAndRestore(emptyDatabase(), up, late);
+        RecoveryPhase phase = wallet.engine().phase();
+        assertThat(phase.knowsAllTransactions()).isFalse();
+
+        late.setDown(false);
+        wallet.runUntil(() -> phase.state().waits().isEmpty());
+        assertThat(phase.knowsAllTransactions()).isFalse();
+
+        chain.submit(forgotten);
+        wallet.runUntil(phase::knowsAllTransactions);
+    }
+
+    @Test
     void shouldWaitAfterASnapshotThatTheLedgerGivesAway() {
         TestDatabase snapshot = database.copyTo(directory.resolve("snapshot"));
         Transfer mined = wallet.pay(payer, FIRST, 1, "mined").join().transfer();

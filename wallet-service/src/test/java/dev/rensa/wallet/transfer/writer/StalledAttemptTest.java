@@ -85,6 +85,19 @@ class StalledAttemptTest {
                 .hasCauseInstanceOf(RequestTakenException.class);
     }
 
+    @Test
+    void shouldDeleteOldRefusalsInSmallSteps() {
+        for (int request = 0; request < 150; request++) {
+            bench.database().update("INSERT INTO refusal (request, refused_at) VALUES (?, 0)", request);
+        }
+
+        for (long left : List.of(51L, 1L)) {
+            assertThat(refusals.note(attempt("k", Duration.ZERO, false))).isTrue();
+            long rows = bench.database().number("SELECT COUNT(*) FROM refusal");
+            assertThat(rows).isEqualTo(left);
+        }
+    }
+
     static Attempt attempt(String key, Duration age, boolean isAbandoned) {
         return Attempt.of(List.of(key), System.nanoTime() - age.toNanos(), () -> isAbandoned);
     }
