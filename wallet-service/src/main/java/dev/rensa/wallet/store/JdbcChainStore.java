@@ -48,7 +48,7 @@ public final class JdbcChainStore implements ChainStore {
     /** The columns that {@link #readDivergence} reads. */
     static final String SELECT_DIVERGENCE = "SELECT seq, network, at, type, height, block, detail FROM divergence";
 
-    static final String PAYERS_AMONG =
+    private static final String PAYERS_AMONG =
             "SELECT public_key FROM account JOIN wallet_secret USING (wallet_id) WHERE public_key IN ";
 
     /** Each sender of the latest transfers costs one request to a node. */

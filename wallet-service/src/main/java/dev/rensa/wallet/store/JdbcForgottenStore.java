@@ -286,16 +286,4 @@ public final class JdbcForgottenStore implements ForgottenStore {
                 String.join("\n", new TreeSet<>(names)),
                 network.toHex());
     }
-
-    @Override
-    public Set<PublicKey> payersAmong(Set<PublicKey> accounts) {
-        return database
-                .textsAmong(
-                        JdbcChainStore.PAYERS_AMONG,
-                        List.of(),
-                        accounts.stream().map(PublicKey::toHex).toList())
-                .stream()
-                .map(PublicKey::fromHex)
-                .collect(Collectors.toSet());
-    }
 }

@@ -193,12 +193,13 @@ public final class Sales {
     }
 
     private Charged accept(BlockHash network, String id, Charge charge) {
+        Seller seller = charge.seller();
+        // The card comes first. If a restore has lost it, its sale may be paid, also during a standstill.
+        Account holder = cards.holder(charge.card(), seller.guesser());
         standstill().ifPresent(reason -> {
             throw new ProblemException(
                     WalletProblem.STANDSTILL, reason.detail() + ", so nothing was charged: take another payment");
         });
-        Seller seller = charge.seller();
-        Account holder = cards.holder(charge.card(), seller.guesser());
 
         phase.require(() -> forgotten.areExamined(network, holder.key()));
         // A cancellation needs this answer, also when no node can be asked.

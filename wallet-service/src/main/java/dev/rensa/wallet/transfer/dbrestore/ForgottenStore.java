@@ -108,7 +108,4 @@ public interface ForgottenStore {
     Set<String> ownNodeNames(BlockHash network);
 
     void setOwnNodeNames(BlockHash network, Set<String> names);
-
-    /** Those of the accounts from which this wallet can pay. */
-    Set<PublicKey> payersAmong(Set<PublicKey> accounts);
 }

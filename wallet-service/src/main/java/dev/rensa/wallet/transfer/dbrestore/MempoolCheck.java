@@ -41,7 +41,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class MempoolCheck {
     /** Rounds between two readings while some accounts wait. They do not wait for the next reading. */
-    private static final int PAUSE_ROUNDS = 10;
+    static final int PAUSE_ROUNDS = 10;
 
     private static final String ANY_NODE = "an own node";
 
@@ -130,15 +130,8 @@ public final class MempoolCheck {
         }
     }
 
-    /** A later reading only ends waits, because another program with the same keys may never stop sending. */
     private void count(Reading reading) {
-        Map<PublicKey, Long> next = new HashMap<>(reading.nextNonces());
-        Map<PublicKey, Long> former = nextNonces;
-        if (former != null) {
-            next.keySet().retainAll(former.keySet());
-            next.replaceAll((sender, nonce) -> Math.min(nonce, former.getOrDefault(sender, nonce)));
-        }
-        nextNonces = next;
+        nextNonces = reading.nextNonces();
         early = null;
     }
 
@@ -177,24 +170,30 @@ public final class MempoolCheck {
         return new Listed(own.health().usable() ? own.node().status().height() : 0, transactions);
     }
 
-    /** For each paying account, the nonce after its listed transactions that no open transfer has. */
+    /**
+     * For each sender, the nonce after its listed transactions that no open transfer has. Unknown senders count too,
+     * because a lost wallet can return at any time.
+     */
     private Map<PublicKey, Long> unknownIn(Network network, List<Listed> lists) {
         Map<PublicKey, List<TransactionView>> bySender = lists.stream()
                 .flatMap(each -> each.transactions().stream())
                 .collect(Collectors.groupingBy(each ->
                         Address.parse(each.sender(), network.addressPrefix()).key()));
-        Set<PublicKey> payers = new HashSet<>(store.payersAmong(bySender.keySet()));
+        Set<PublicKey> senders = new HashSet<>(bySender.keySet());
         // All wallets of a test network pay from the faucet's account.
-        payers.remove(DevelopmentGenesis.faucet());
-        Set<String> known = transfers.open(network.hash(), payers).stream()
+        senders.remove(DevelopmentGenesis.faucet());
+        Set<String> known = transfers.open(network.hash(), senders).stream()
                 .flatMap(transfer -> transfer.transactions().stream())
                 .map(transaction -> transaction.id().toHex())
                 .collect(Collectors.toSet());
+        Map<PublicKey, Long> former = nextNonces;
         Map<PublicKey, Long> next = new HashMap<>();
-        for (PublicKey payer : payers) {
-            bySender.getOrDefault(payer, List.of()).stream()
-                    .filter(each -> !known.contains(each.id()))
-                    .forEach(each -> next.merge(payer, each.nonce() + 1, Math::max));
+        for (PublicKey sender : senders) {
+            // A later reading only ends waits, because other programs may never stop sending.
+            long end = former == null ? Long.MAX_VALUE : former.getOrDefault(sender, 0L);
+            bySender.getOrDefault(sender, List.of()).stream()
+                    .filter(each -> each.nonce() < end && !known.contains(each.id()))
+                    .forEach(each -> next.merge(sender, each.nonce() + 1, Math::max));
         }
         return next;
     }

@@ -23,6 +23,9 @@
 /// explains no nonce: a lost commit may have given the nonce to another transfer. `AccountHistory` searches older
 /// blocks, so a node cannot invent used nonces. Without forgotten transactions, all this costs one hash per transfer
 /// and one query per account.
+///
+/// **After a rollback, no account signs until all own nodes have listed their pending transactions** (`MempoolCheck`).
+/// A stopped node may have a transaction that no other node shows.
 @NullMarked
 package dev.rensa.wallet.transfer.dbrestore;
 

@@ -16,6 +16,7 @@ import dev.rensa.wallet.node.OwnNodes;
 import dev.rensa.wallet.store.JdbcForgottenStore;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferState;
+import dev.rensa.wallet.transfer.recovery.RecoveryNeed;
 import dev.rensa.wallet.transfer.recovery.RecoveryPhase;
 import dev.rensa.wallet.transfer.recovery.RecoveryWait;
 import java.io.IOException;
@@ -111,6 +112,40 @@ class OwnMempoolsTest {
 
         chain.submit(forgotten);
         wallet.runUntil(phase::knowsAllTransactions);
+    }
+
+    @Test
+    void shouldHoldALostWalletThatReturnsAfterTheNodeHasReported() throws IOException {
+        byte[] backup = wallet.backup(PASSPHRASE);
+        payer = wallet.createWallet("cafe", "cafe").accounts().getFirst();
+        chain.fund(payer.key(), Amount.ofCoins(1).mon());
+        payWhatOnlyTheLateNodeKeeps();
+        database = emptyDatabase();
+        restart(up, late);
+        wallet.restore(backup, PASSPHRASE);
+        late.setDown(false);
+        wallet.runUntil(() -> wallet.engine().phase().allows(RecoveryNeed.EVERYTHING));
+
+        wallet.createWallet("cafe", "cafe");
+
+        assertThatItIsPaidOnce(repeat(wallet));
+    }
+
+    @Test
+    void shouldEndTheWaitThoughASenderAlwaysHasANewerPendingTransaction() throws IOException {
+        loseAndRestore(emptyDatabase(), up, late);
+        late.keepUnshared(forgotten.subList(0, 1));
+        late.setDown(false);
+        wallet.round();
+        assertThat(wallet.engine().phase().mempools().nextNonceOf(payer.key())).isEqualTo(1);
+
+        chain.mineExactly(forgotten.subList(0, 1));
+        late.keepUnshared(forgotten);
+        for (int round = 0; round <= MempoolCheck.PAUSE_ROUNDS; round++) {
+            wallet.round();
+        }
+
+        assertThat(new JdbcForgottenStore(wallet.database()).openRollback()).isEmpty();
     }
 
     @Test

@@ -11,6 +11,7 @@ import dev.rensa.wallet.fixture.TestClock;
 import dev.rensa.wallet.fixture.TestDatabase;
 import dev.rensa.wallet.fixture.WalletBench;
 import dev.rensa.wallet.key.Account;
+import dev.rensa.wallet.key.MasterSecret;
 import dev.rensa.wallet.transfer.Order;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferState;
@@ -21,11 +22,14 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Transfers whose time is over on a chain that is far below their last valid height. */
 class OverdueTransfersTest {
@@ -137,6 +141,31 @@ class OverdueTransfersTest {
         bench.lookUntil(() -> chain.mempoolSize() > 0);
         bench.runUntil(() -> !bench.current(transfer).state().isOpen());
         assertThat(chain.balance(SHOP)).isEqualTo(5);
+    }
+
+    @ParameterizedTest(name = "the original wallet has paid it: {0}")
+    @ValueSource(booleans = {false, true})
+    void shouldEndAHeldTransferOfABackupAfterItsTime(boolean wasPaid) throws IOException {
+        bench.vault().lock();
+        Transfer transfer = bench.pay(payer, order(), "tea").join().transfer();
+        bench.lookUntil(() -> bench.isIn(transfer, TransferState.RESERVED));
+        bench.vault().unlock(Optional.of(MasterSecret.ofFile(directory.resolve("secret"))), null);
+        byte[] backup = bench.backup(PASSPHRASE);
+        if (wasPaid) {
+            bench.runUntil(() -> bench.isIn(transfer, TransferState.FINAL));
+        }
+        bench.close();
+        clock.pass(HOUR.multipliedBy(2));
+        directory = Files.createDirectory(directory.resolve("restored"));
+        database = TestDatabase.sqlite(directory);
+        start();
+        bench.restore(backup, PASSPHRASE);
+        assertThat(bench.current(transfer).isHeld()).isTrue();
+
+        bench.runUntil(() -> !bench.current(transfer).state().isOpen() || chain.height() > 1_000);
+
+        assertThat(bench.current(transfer).state()).isEqualTo(wasPaid ? TransferState.FINAL : TransferState.EXPIRED);
+        assertThat(chain.balance(SHOP)).isEqualTo(wasPaid ? 5 : 0);
     }
 
     @Test
