@@ -69,7 +69,8 @@ public final class JdbcLossStore implements LossStore {
     public void checkChanges() {
         database.witness().check(id -> {
             long lostMillis = HexFormat.fromHexDigitsToLong(id, 0, TIME_DIGITS);
-            openRollback(lastChangeBefore(lostMillis).orElse(lostMillis), "the database has lost the audit entry " + id);
+            openRollback(
+                    lastChangeBefore(lostMillis).orElse(lostMillis), "the database has lost the audit entry " + id);
         });
     }
 

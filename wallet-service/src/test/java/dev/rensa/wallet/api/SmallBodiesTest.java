@@ -51,7 +51,9 @@ class SmallBodiesTest {
 
         send(router, "{").close();
 
-        assertThat(isPassedOn).succeedsWithin(Duration.ofMillis(Patience.MILLIS)).isEqualTo(false);
+        assertThat(isPassedOn)
+                .succeedsWithin(Duration.ofMillis(Patience.MILLIS))
+                .isEqualTo(false);
     }
 
     /** One thread reads the request and runs both timers, so their order is fixed. */

@@ -1,7 +1,5 @@
 package dev.rensa.wallet.app;
 
-import io.quarkus.runtime.configuration.MemorySizeConverter;
-import io.quarkus.runtime.configuration.MemorySize;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -16,6 +14,8 @@ import dev.rensa.wallet.store.JdbcAuditStore;
 import dev.rensa.wallet.store.JdbcVaultStore;
 import dev.rensa.wallet.store.WalletDatabase;
 import io.quarkus.runtime.configuration.DurationConverter;
+import io.quarkus.runtime.configuration.MemorySize;
+import io.quarkus.runtime.configuration.MemorySizeConverter;
 import io.smallrye.config.SmallRyeConfig;
 import io.smallrye.config.SmallRyeConfigBuilder;
 import java.io.IOException;
@@ -106,7 +106,7 @@ class VaultOpenerTest {
                 .addDefaultInterceptors()
                 .addDiscoveredInterceptors()
                 .withConverter(Duration.class, 100, new DurationConverter())
-.withConverter(MemorySize.class, 100, new MemorySizeConverter())
+                .withConverter(MemorySize.class, 100, new MemorySizeConverter())
                 .withMapping(WalletConfig.class)
                 .withDefaultValue("rensa.wallet.passphrase", passphrase)
                 .withDefaultValue("rensa.wallet.data-dir", directory.toString())

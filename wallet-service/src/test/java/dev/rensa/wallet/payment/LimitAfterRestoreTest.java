@@ -37,6 +37,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -95,8 +96,7 @@ class LimitAfterRestoreTest {
         forget(() -> pay("invoice", 70));
 
         assertThat(answerTo(() -> pay("early", 31))).isEqualTo("busy");
-        settle();
-        assertThat(answerTo(() -> pay("more", 31))).isEqualTo("day-limit");
+        assertThat(repeatedWhileBusy(() -> pay("more", 31))).isEqualTo("day-limit");
 
         clock.pass(Duration.ofHours(25));
         assertThat(answerTo(() -> pay("tomorrow", 100))).isEqualTo("accepted");
@@ -113,7 +113,7 @@ class LimitAfterRestoreTest {
         forget(requests);
         settle();
 
-        requests.run();
+        assertThat(repeatedWhileBusy(requests)).isEqualTo("accepted");
         settle();
 
         assertThat(answerTo(() -> pay("too much", 101 - 3 * units))).isEqualTo("day-limit");
@@ -127,7 +127,7 @@ class LimitAfterRestoreTest {
 
         setLimit(null);
 
-        assertThat(answerTo(() -> pay("more", 31))).isEqualTo("day-limit");
+        assertThat(repeatedWhileBusy(() -> pay("more", 31))).isEqualTo("day-limit");
     }
 
     @Test
@@ -219,6 +219,16 @@ class LimitAfterRestoreTest {
     private void settle() {
         wallet.runUntil(() -> wallet.store().open(chain.network(), payer.key()).isEmpty()
                 && wallet.engine().phase().allows(RecoveryNeed.EVERYTHING));
+    }
+
+    /** The first request of an account lets the next round compare that account with the ledger. */
+    private String repeatedWhileBusy(Runnable request) {
+        AtomicReference<String> answer = new AtomicReference<>();
+        wallet.runUntil(() -> {
+            answer.set(answerTo(request));
+            return !answer.get().equals("busy");
+        });
+        return answer.get();
     }
 
     private static String answerTo(Runnable request) {

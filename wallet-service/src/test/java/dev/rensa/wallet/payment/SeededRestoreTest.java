@@ -189,8 +189,9 @@ class SeededRestoreTest {
 
         assertThat(created).allMatch(each -> wallet.wallets().canPayFrom(keyOf(each)), "can pay");
         assertThat(paid().filter(each -> !each.to().equals(THIEF)))
-                .containsExactlyInAnyOrderElementsOf(
-                        requests.stream().flatMap(each -> each.payments().stream()).toList());
+                .containsExactlyInAnyOrderElementsOf(requests.stream()
+                        .flatMap(each -> each.payments().stream())
+                        .toList());
         assertThatTheLimitCountsTheLedger();
     }
 
@@ -228,8 +229,8 @@ class SeededRestoreTest {
 
     /** Many requests differ only in their keys. */
     private void pay(Account from) {
-        Payment payment = new Payment(
-                from.key(), SUPPLIERS.get(random.nextInt(2)), random.nextBoolean(), 1 + random.nextInt(2));
+        Payment payment =
+                new Payment(from.key(), SUPPLIERS.get(random.nextInt(2)), random.nextBoolean(), 1 + random.nextInt(2));
         request(from, Collections.nCopies(random.nextInt(4) == 0 ? 2 : 1, payment));
     }
 
@@ -261,7 +262,8 @@ class SeededRestoreTest {
     private void bringBackWallets() {
         List<PublicKey> known = paid().map(Payment::to).toList();
         new JdbcWalletNumberStore(wallet.database())
-                .change(it -> new WalletNumbers(it.last(), it.nextSearched(), it.highestLost(), GAP, it.accountsAfter()));
+                .change(it ->
+                        new WalletNumbers(it.last(), it.nextSearched(), it.highestLost(), GAP, it.accountsAfter()));
         wallet.findLostWallets();
         for (Wallet each : created) {
             if (each.reference() != null && wallet.wallets().find(each.id()).isEmpty()) {
@@ -364,7 +366,8 @@ class SeededRestoreTest {
     private static Stream<Payment> paymentsIn(Transaction transaction) {
         PublicKey from = transaction.sender();
         if (transaction instanceof CoinTransaction it) {
-            return Stream.of(new Payment(from, it.recipient(), false, it.amount().mon()));
+            return Stream.of(
+                    new Payment(from, it.recipient(), false, it.amount().mon()));
         }
         return ((AssetTransaction) transaction).operations().stream().flatMap(operation -> switch (operation) {
             case Issue it -> Stream.of(new Payment(from, it.recipient(), true, it.amount()));
@@ -377,7 +380,8 @@ class SeededRestoreTest {
         wallet.runUntil(() -> wallet.engine().phase().allows(RecoveryNeed.EVERYTHING)
                 && chain.mempoolSize() == 0
                 && Stream.concat(Stream.of(treasury.key()), created.stream().map(SeededRestoreTest::keyOf))
-                        .allMatch(each -> wallet.store().open(chain.network(), each).isEmpty()));
+                        .allMatch(each ->
+                                wallet.store().open(chain.network(), each).isEmpty()));
     }
 
     private KeyRing keys() {

@@ -243,7 +243,8 @@ class ChartHabitsTest {
             assertThat(elements(policy.at("/spec/policyTypes")).map(JsonNode::asText))
                     .containsExactlyInAnyOrder("Ingress", "Egress");
             // The backup of a wallet on SQLite calls nobody.
-            if (object.name().startsWith("rensa-wallet-") && policy.at("/spec/egress").isEmpty()) {
+            if (object.name().startsWith("rensa-wallet-")
+                    && policy.at("/spec/egress").isEmpty()) {
                 continue;
             }
             assertThat(elements(policy.at("/spec/egress"))

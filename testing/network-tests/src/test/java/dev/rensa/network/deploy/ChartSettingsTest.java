@@ -128,9 +128,8 @@ class ChartSettingsTest {
 
     @Test
     void shouldFitPoliciesAndAlertsToTheUsersSettings() {
-        var objects = Scenario.PRODUCTION.render(
-                "--set", "wallet.postgresql.url=jdbc:postgresql://pool:6432/wallet");
-var miners = Scenario.PERMISSIONED.render("--set", "node.config.rensa\\.mining\\.mode=manual");
+        var objects = Scenario.PRODUCTION.render("--set", "wallet.postgresql.url=jdbc:postgresql://pool:6432/wallet");
+        var miners = Scenario.PERMISSIONED.render("--set", "node.config.rensa\\.mining\\.mode=manual");
 
         assertThat(Scenario.find(objects, "NetworkPolicy", "rensa-wallet")
                         .tree()

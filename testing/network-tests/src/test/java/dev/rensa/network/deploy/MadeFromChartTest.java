@@ -58,7 +58,7 @@ class MadeFromChartTest {
         List<Manifest> objects = Manifest.allOf(
                 KubeTools.kubectl("kustomize", "k8s/overlays/" + overlay).orFail());
         objects.forEach(KubernetesModel::parse);
-List<Manifest> installed = Scenario.DEFAULT.render("--namespace", "rensa");
+        List<Manifest> installed = Scenario.DEFAULT.render("--namespace", "rensa");
 
         assertThat(Scenario.find(objects, "Namespace", "rensa")
                         .at("/metadata/labels/pod-security.kubernetes.io~1enforce")

@@ -171,7 +171,10 @@ final class Till implements Runnable {
             }
         } catch (RefusalException | UnknownOutcomeException e) {
             // An earlier attempt has begun the refund, which may still be open.
-            if (!visit.isUndone() || refusalIn(e).filter(it -> it.code().equals("order-undone")).isEmpty()) {
+            if (!visit.isUndone()
+                    || refusalIn(e)
+                            .filter(it -> it.code().equals("order-undone"))
+                            .isEmpty()) {
                 throw e;
             }
         }

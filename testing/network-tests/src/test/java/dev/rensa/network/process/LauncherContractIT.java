@@ -60,7 +60,7 @@ class LauncherContractIT {
         node export node-1                     | 2 | FILE
         node verify wallet                     | 2 | wallet is not a node
         backup                                 | 2 | FOLDER
-        restore nowhere                        | 1 | holds no quorum network
+        restore nowhere                        | 2 | holds no quorum network
         verify nowhere                         | 1 | nowhere
         genesis --colour blue                  | 2 | --name
         """)

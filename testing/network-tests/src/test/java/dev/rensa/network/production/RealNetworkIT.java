@@ -13,8 +13,11 @@ import dev.rensa.network.cluster.TestGenesis;
 import dev.rensa.protocol.genesis.Genesis;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -32,7 +35,7 @@ class RealNetworkIT {
                 LocalWallet keyless = new LocalWallet(network, "keyless", Map.of(LocalWallet.ADMIN_KEY_SETTING, ""));
                 LocalWallet guarded =
                         new LocalWallet(network, "guarded", Map.of("rensa.wallet.access.key-export", ""))) {
-            JsonClient stranger = new JsonClient(keyless.url());
+            JsonClient stranger = client(keyless, Map.of());
             keyless.start();
             guarded.start();
             keyless.awaitLive();
@@ -53,11 +56,18 @@ class RealNetworkIT {
                     "admin-key-required",
                     () -> new JsonClient(network.nodes().getFirst().url())
                             .call("DELETE", "/history/backup", JsonNode.class));
-            JsonClient administrator = LocalService.withAdminKey(guarded.url());
+            JsonClient administrator = client(guarded, Map.of("X-Rensa-Api-Key", LocalService.ADMIN_KEY));
             assertThat(post(administrator, "/wallets", "{\"label\":\"shop\"}").has("address"))
                     .isTrue();
             assertRefused("key-export-off", () -> post(administrator, "/backup", BACKUP));
         }
+    }
+
+    /** Accepts every media type, because a backup is no JSON. */
+    private static JsonClient client(LocalWallet wallet, Map<String, String> credentials) {
+        Map<String, String> headers = new HashMap<>(credentials);
+        headers.put("Accept", "*/*");
+        return new JsonClient(wallet.url().toString(), _ -> Optional.empty(), Duration.ofMinutes(1), headers);
     }
 
     private static JsonNode post(JsonClient client, String path, String body) {

@@ -34,6 +34,7 @@ import dev.rensa.wallet.node.NodesPolicy;
 import dev.rensa.wallet.node.OwnNodes;
 import dev.rensa.wallet.policy.AssetLimits;
 import dev.rensa.wallet.policy.Policy;
+import dev.rensa.wallet.shop.card.CardCode;
 import dev.rensa.wallet.store.JdbcChainStore;
 import dev.rensa.wallet.store.JdbcPolicyStore;
 import dev.rensa.wallet.transfer.Transfer;
@@ -301,6 +302,22 @@ class RecoveringShopTest {
 
         assertRefused("busy", () -> cafe.sale("1"));
         assertRefused("busy", () -> cafe.charge("1", 120, 0));
+    }
+
+    /** The refusal {@code standstill} would tell the till that the sale is unpaid. */
+    @Test
+    void shouldNameALostCardAlsoDuringAStandstill() {
+        TestDatabase snapshot = cafe.snapshot();
+        CardCode lost =
+                cafe.shop.cards.create(cafe.hanako.wallet(), "admin").secret().code();
+        cafe.putBack(snapshot);
+        cafe.shop.recover();
+        cafe.shop.node.setStandstill(StandstillView.of(StandstillCode.VALIDATORS_MISSING, "too few validators"));
+        cafe.shop.wallet.round();
+
+        assertRefused(
+                "unknown-card",
+                () -> cafe.shop.sales.charge(new Sales.Charge(cafe.till, "1", lost, cafe.points, 120, 0)));
     }
 
     /** The sale reaches its block only after the recovery phase, so only its own order number waits for it. */

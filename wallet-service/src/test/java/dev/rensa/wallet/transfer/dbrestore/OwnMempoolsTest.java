@@ -228,6 +228,7 @@ class OwnMempoolsTest {
             wallet.round();
             Transfer repeated = repeat(wallet);
             restorer.close();
+            clock.pass(WalletBench.LEASE);
 
             assertThatItWaits(repeated, "late");
 
