@@ -87,8 +87,8 @@ class RepetitionTest {
     void shouldNeverCallASaleUnpaidWhoseEarnedPointsWereLate() {
         String charge = CHARGE + " --earn 5 --timeout 0";
         String sale = "{'order':'7','symbol':'POINT','state':'final','atMillis':0,'day':'2027-03-31',"
-                + "'spent':{'quantity':'1'},'earned':{'quantity':'5'},%s}";
-        wallet.on("POST /sales", 202, sale.formatted("'earnState':'pending'"));
+                + "'spent':{'quantity':'1'},'earned':{'quantity':'5'},'earnState':'pending'}";
+        wallet.on("POST /sales", 202, sale);
         assertThat(run(charge)).isEqualTo(4);
 
         answer(WalletAnswer.KEY_REVOKED);
