@@ -40,7 +40,9 @@ Helm renders the files of a folder in reverse order, so values that cannot work 
 {{- if $v.httpRoute.enabled }}
 {{- range $v.httpRoute.parentRefs }}
 {{- /* A route without a listener gets all listeners of its gateway. Traefik calls its own web and websecure. */}}
-{{- if not (or (eq (int .port) 443) (regexMatch "https|^websecure$" (toString .sectionName))) }}
+{{- $listener := toString .sectionName }}
+{{- $isNamedSecure := and (regexMatch "https|^websecure$" $listener) (not (regexMatch "redirect|^http-" $listener)) (ne (int .port) 80) }}
+{{- if not (or (eq (int .port) 443) $isNamedSecure) }}
 {{- $risks = append $risks (list "routeWithoutTls" (printf "The gateway %s may serve the routes without TLS. In httpRoute.parentRefs, set port: 443, or a sectionName that contains https" .name)) }}
 {{- end }}
 {{- end }}

@@ -28,6 +28,7 @@ wallet:
     quarkus.oidc.auth-server-url: https://identity.surroundings:8443/realms/rensa
     quarkus.oidc.client-id: rensa-wallet
     quarkus.oidc.token.audience: rensa-wallet
+    quarkus.oidc.roles.role-claim-path: groups
     quarkus.oidc.tls.tls-configuration-name: identity
     quarkus.tls.identity.trust-store.pem.certs: /etc/rensa/tls/ca.crt
     quarkus.http.proxy.proxy-address-forwarding: true

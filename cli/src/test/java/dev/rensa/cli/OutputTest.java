@@ -206,6 +206,18 @@ class OutputTest {
         assertThat(run.status() == 0).as(name).isEqualTo(valid);
     }
 
+    @Test
+    void shouldRefuseTheReceiptOfABlockThatThisMachineHasGivenUp() throws IOException {
+        Path network = Files.createDirectory(folder.resolve("network"));
+        Files.copy(Path.of(VECTORS + "genesis.json"), network.resolve("genesis.json"));
+        Files.writeString(network.resolve("trusted-block"), "1:" + "ab".repeat(32) + ":5000000\n");
+
+        CliRun run = CliRun.of("verify " + VECTORS + "payment.json", checkout(), "", new ByteArrayOutputStream());
+
+        assertThat(run.status()).isEqualTo(1);
+        assertThat(run.err()).contains("Do not accept it");
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
     void shouldVerifyASavedFileWithTheGenesisOfTheCheckout(String charset) throws IOException {

@@ -19,6 +19,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,12 +38,13 @@ record ReceiptCheck(@Nullable String anchor, List<String> restores, Terminal ter
 
     void run(Path file, @Nullable Path genesis) {
         try {
+            ReceiptCheck check = genesis == null ? withLocalRestore() : this;
             if (UserFiles.is(ExportKind.SHOP_PROOF, file)) {
-                checkShop(text(genesis == null ? localGenesis() : genesis), file);
+                check.checkShop(text(genesis == null ? localGenesis() : genesis), file);
                 return;
             }
             String receipt = text(file);
-            check(text(genesis == null ? localGenesis() : genesis), receipt);
+            check.check(text(genesis == null ? localGenesis() : genesis), receipt);
         } catch (UnprovenReceiptException e) {
             throw invalid(e.reason());
         } catch (InvalidReceiptException e) {
@@ -50,6 +53,19 @@ record ReceiptCheck(@Nullable String anchor, List<String> restores, Terminal ter
             throw CommandFailure.refused(e.code(), String.valueOf(e.getMessage()));
         } catch (IllegalArgumentException e) {
             throw CommandFailure.refused("usage", Display.sentence(String.valueOf(e.getMessage())));
+        }
+    }
+
+    /** The folder with this machine's genesis also knows the last restore. Only such a value has a slot. */
+    private ReceiptCheck withLocalRestore() {
+        Optional<NetworkHome> home = NetworkHome.find(terminal);
+        try {
+            Stream<String> local = (home.isPresent() ? home.get().trustedBlock() : Optional.<String>empty())
+                    .filter(block -> block.indexOf(':') != block.lastIndexOf(':')).stream();
+            return new ReceiptCheck(
+                    anchor, Stream.concat(restores.stream(), local).toList(), terminal);
+        } catch (IOException e) {
+            throw CommandFailure.refused("file", "The last restore's value cannot be read: " + e.getMessage() + ".");
         }
     }
 

@@ -102,7 +102,7 @@ public class AccountBooksResource {
     @Path("address/{address}/txs.csv")
     @Operation(
             summary =
-                    "An account's history in coins as a table, newest first, rewards included; at most 1,000,000 rows")
+                    "An account's history in coins as a table, newest first, rewards included; it breaks off after 1,000,000 rows")
     @APIResponseSchema(String.class)
     @Produces(CsvTable.MEDIA_TYPE)
     public Response exportTransactions(

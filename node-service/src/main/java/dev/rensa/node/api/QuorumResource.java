@@ -44,7 +44,11 @@ public class QuorumResource implements QuorumApi {
     }
 
     @Override
-    public CompletionStage<ValidatorsView> resumeVoting(@Nullable String situation) {
+    public CompletionStage<ValidatorsView> resumeVoting(@Nullable String situation, boolean force) {
+        if (situation == null && !force) {
+            throw ProblemException.malformed(
+                    "name the `situation` from GET /validators. With force=true instead, the validator checks nothing");
+        }
         return validators.resume(Optional.ofNullable(situation)).thenApply(_ -> validators.view());
     }
 

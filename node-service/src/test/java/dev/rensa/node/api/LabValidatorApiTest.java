@@ -44,7 +44,8 @@ class LabValidatorApiTest {
     void shouldRefuseToConfirmASituationThatItIsNotIn() {
         expectProblem(
                 admin().post("/validators/resume?situation=5f0c6e1d9a3b7c42").then(), 409, "situation-changed");
-        admin().post("/validators/resume").then().statusCode(200);
+        expectProblem(admin().post("/validators/resume").then(), 400, "malformed-request");
+        admin().post("/validators/resume?force=true").then().statusCode(200);
     }
 
     @Test

@@ -38,10 +38,22 @@ class AccessWiring {
     AccessWiring(
             WalletConfig config,
             @ConfigProperty(name = "quarkus.oidc.tenant-enabled", defaultValue = "false") boolean tokens,
-            @ConfigProperty(name = "quarkus.oidc.token.audience") Optional<List<String>> audience) {
+            @ConfigProperty(name = "quarkus.oidc.token.audience") Optional<List<String>> audience,
+            @ConfigProperty(name = "quarkus.oidc.roles.role-claim-path") Optional<String> rolesClaim) {
         this.config = config.access();
         this.tokens = tokens;
         requireAudience(tokens, audience);
+        requireRolesClaim(tokens, rolesClaim);
+    }
+
+    /** No default is safe: Keycloak lets every user copy the realm roles of other applications into {@code groups}. */
+    static void requireRolesClaim(boolean tokens, Optional<String> claim) {
+        if (tokens && claim.isEmpty()) {
+            throw new IllegalArgumentException(
+                    "quarkus.oidc.tenant-enabled is true without quarkus.oidc.roles.role-claim-path: name the claim that"
+                            + " has only this wallet's roles. With Keycloak that is resource_access/CLIENT/roles, and"
+                            + " never `groups`. See docs/operate/upgrades.md#settings-to-add");
+        }
     }
 
     /** Otherwise the issuer's tokens for other services would be valid here. */

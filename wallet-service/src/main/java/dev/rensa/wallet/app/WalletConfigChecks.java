@@ -18,7 +18,8 @@ public final class WalletConfigChecks implements SmallRyeConfigBuilderCustomizer
         builder.withValidator(SettingChecks.of(WalletConfig.class, WalletConfigChecks::check));
         // Otherwise Quarkus would refuse them first, without naming the upgrade step.
         RemovedSettings.REASONS.keySet().forEach(builder::withMappingIgnore);
-        // Further issuers do not inherit this setting from application.properties.
+        // Without it, the tokens of a further issuer would get their Keycloak realm roles, which other applications
+        // share.
         builder.withDefaultValue("quarkus.oidc.*.roles.role-claim-path", "groups");
     }
 

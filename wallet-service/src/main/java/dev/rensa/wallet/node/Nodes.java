@@ -246,23 +246,28 @@ public final class Nodes {
         return own().anyMatch(each -> each.url().equals(url));
     }
 
-    /** The own nodes, whether they answer or not. */
+    /** The nodes that may be own ones, whether they answer or not. */
     public List<OwnNode> ownNodes() {
-        Set<String> urls = own().map(NodeHealth::url).collect(Collectors.toSet());
+        Set<String> urls =
+                ownNodes.possibleAmong(onNetwork()).map(NodeHealth::url).collect(Collectors.toSet());
         return source.get().stream()
                 .filter(node -> urls.contains(node.url()))
                 .map(node ->
-                        new OwnNode(node, healthOf(node), ownNodes.includesDns() && !ownNodes.isListed(node.url())))
+                        new OwnNode(node, healthOf(node), ownNodes.mayIncludeDns() && !ownNodes.isListed(node.url())))
                 .toList();
     }
 
     /** Whether there may be own nodes that the wallet has no address of, because DNS does not list them now. */
     public boolean findsOwnNodesByDns() {
-        return ownNodes.includesDns();
+        return ownNodes.mayIncludeDns();
     }
 
     private Stream<NodeHealth> own() {
-        return ownNodes.among(health().stream().filter(each -> each.state() != NodeState.OTHER_NETWORK));
+        return ownNodes.among(onNetwork());
+    }
+
+    private Stream<NodeHealth> onNetwork() {
+        return health().stream().filter(each -> each.state() != NodeState.OTHER_NETWORK);
     }
 
     /** The nodes that may have the wallet's ledger, for answers that no proof covers. */

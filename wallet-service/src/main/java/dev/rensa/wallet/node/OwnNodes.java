@@ -11,8 +11,8 @@ import org.jboss.logging.Logger;
 /** The nodes that the operator runs. Only they are believed where no proof covers an answer. */
 public final class OwnNodes {
 
-    /** Without the setting, only the first node is the operator's. */
-    public static final OwnNodes FIRST = new OwnNodes(Set.of(), Set.of(), false);
+    /** Without the setting, only the first node is believed. But each of them may be the operator's. */
+    public static final OwnNodes FIRST = new OwnNodes(Set.of(), Set.of(), false, false);
 
     /** Stands for all nodes that are found by DNS names. */
     private static final String DNS = "dns";
@@ -22,16 +22,18 @@ public final class OwnNodes {
     private final Set<String> named;
     private final Set<String> listed;
     private final boolean hasDns;
+    private final boolean usesDns;
 
-    private OwnNodes(Set<String> named, Set<String> listed, boolean hasDns) {
+    private OwnNodes(Set<String> named, Set<String> listed, boolean hasDns, boolean usesDns) {
         this.named = named;
         this.listed = listed;
         this.hasDns = hasDns;
+        this.usesDns = usesDns;
     }
 
     /** The nodes with these addresses. */
     public static OwnNodes of(String... urls) {
-        return new OwnNodes(Set.of(urls), Set.of(urls), false);
+        return new OwnNodes(Set.of(urls), Set.of(urls), false, false);
     }
 
     /**
@@ -58,16 +60,20 @@ public final class OwnNodes {
                 LOG.warnf("rensa.wallet.own-nodes: `%s` names none of the wallet's nodes, and is left out", entry);
             }
         }
-        return new OwnNodes(named, listed, usesDns && entries.contains(DNS));
+        return new OwnNodes(named, listed, usesDns && entries.contains(DNS), usesDns);
     }
 
     private static String plain(String url) {
         return url.replaceFirst("/$", "");
     }
 
-    /** Whether all nodes that DNS lists are own nodes. */
-    boolean includesDns() {
-        return hasDns;
+    /** Whether all nodes that DNS lists may be own nodes. */
+    boolean mayIncludeDns() {
+        return isUnknown() ? usesDns : hasDns;
+    }
+
+    private boolean isUnknown() {
+        return named.isEmpty() && !hasDns;
     }
 
     boolean isListed(String url) {
@@ -76,9 +82,14 @@ public final class OwnNodes {
 
     /** Takes all nodes of the network, in the order of the settings. */
     Stream<NodeHealth> among(Stream<NodeHealth> nodes) {
-        if (named.isEmpty() && !hasDns) {
+        if (isUnknown()) {
             return nodes.limit(1);
         }
         return nodes.filter(each -> listed.contains(each.url()) ? named.contains(each.url()) : hasDns);
+    }
+
+    /** The nodes that may be the operator's: all, unless the setting names some. */
+    Stream<NodeHealth> possibleAmong(Stream<NodeHealth> nodes) {
+        return isUnknown() ? nodes : among(nodes);
     }
 }

@@ -40,9 +40,10 @@ final class SplitNumber {
             String joined = row.get(i - 1) + "," + row.get(i);
             // A balance of whole points has no decimals, so a count of visits or a phone number may follow it.
             boolean isWhole = form.kind() == TableKind.CUSTOMERS && form.decimals() == 0;
+            boolean isThousands = THOUSANDS.matcher(Columns.plain(joined)).matches();
             boolean maySpill = BEGINNING.matcher(Columns.plain(row.get(i - 1))).matches()
-                    && end.matcher(Columns.plain(row.get(i))).matches()
-                    && (!isWhole || THOUSANDS.matcher(Columns.plain(joined)).matches())
+                    && (end.matcher(Columns.plain(row.get(i))).matches() || (isThousands && name.equals(Columns.FEE)))
+                    && (!isWhole || isThousands)
                     && textOf(row, table).contains(joined);
             if (maySpill || (!hasHeadings && TWO_NUMBERS.matcher(joined).matches())) {
                 return "`" + joined + "` can be one number or two cells: write the number without groups"

@@ -93,6 +93,12 @@ public final class JdbcLossStore implements LossStore {
     }
 
     @Override
+    public void noteLostWallet(long beforeMillis) {
+        openRollback(
+                lastChangeBefore(beforeMillis).orElse(beforeMillis), "the ledger has a wallet that the database lacks");
+    }
+
+    @Override
     public void markPaidElsewhere(Set<PublicKey> senders) {
         for (PublicKey sender : senders) {
             database.update(
@@ -116,7 +122,10 @@ public final class JdbcLossStore implements LossStore {
                 "wallet",
                 "rollback-noticed",
                 evidence,
-                () -> database.write(sql -> open(sql, Loss.Cause.ROLLBACK, fromMillis, clock.millis())));
+                () -> database.write(sql -> {
+                    open(sql, Loss.Cause.ROLLBACK, fromMillis, clock.millis());
+                    JdbcForgottenStore.beginRollback(sql);
+                }));
     }
 
     private Optional<Long> lastChangeBefore(long millis) {

@@ -104,6 +104,9 @@ function wordsOf(request, { state, sale, failure }) {
     case "final":
       return [request.refund ? "tillUndone" : finalTitle(sale)];
     default:
+      if (request.cancel && failure?.code === "unknown-order") {
+        return [failureTitle(request), "tillMaybeLostHelp"];
+      }
       return [failureTitle(request), request.cancel ? "tillNotCancelledHelp" : state === "missing" && "tillMissingHelp"];
   }
 }

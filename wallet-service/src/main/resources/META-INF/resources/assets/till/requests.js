@@ -91,7 +91,11 @@ async function cancel(request) {
     return { state: state ?? "cancelling", sale, refund };
   } catch (failure) {
     if (failure.code === "unknown-order") {
-      return { state: isOlder(request.sentAt, STALL_MILLIS) ? "cancelled" : "absent" };
+      if (!isOlder(request.sentAt, STALL_MILLIS)) {
+        return { state: "absent" };
+      }
+      // After a restore, the wallet may have lost a paid sale together with its customer.
+      return failure.outcome === "unpaid" ? { state: "cancelled" } : { state: "refused", failure };
     }
     if (failure.code === "sale-failed") {
       return { state: "cancelled" };

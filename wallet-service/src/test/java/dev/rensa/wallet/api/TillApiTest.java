@@ -18,6 +18,7 @@ import dev.rensa.wallet.fixture.FakeNetwork;
 import dev.rensa.wallet.fixture.GuardedSettings;
 import dev.rensa.wallet.fixture.Rounds;
 import dev.rensa.wallet.node.Nodes;
+import dev.rensa.wallet.shop.card.CardSecret;
 import dev.rensa.wallet.shop.customer.Customers;
 import dev.rensa.wallet.store.WalletDatabase;
 import dev.rensa.wallet.transfer.RequestLoad;
@@ -98,6 +99,27 @@ class TillApiTest {
         servesAnAdministratorsCustomerOnlyWithPermission();
         admitsNewMembers();
         revokesTheCardsOfAnErasedCustomer();
+        callsNoSaleUnpaidWhoseCardARestoreMayHaveLost();
+    }
+
+    private void callsNoSaleUnpaidWhoseCardARestoreMayHaveLost() {
+        String sale = "{'order':'lost','card':'%s','amount':1}"
+                .formatted(new CardSecret("lost").code().compact());
+        database.update("INSERT INTO restore_review (id, cause, lost_from, lost_until, compared, confirmed_at)"
+                + " VALUES (1, 'restore', 1000, 2000, 1, 3000)");
+        try {
+            phase.review().refresh();
+
+            Rounds.await()
+                    .until(() -> post(till, "/sales", sale)
+                            .body("outcome", nullValue())
+                            .extract()
+                            .path("code")
+                            .equals("too-many-guesses"));
+        } finally {
+            database.update("DELETE FROM restore_review");
+            phase.review().refresh();
+        }
     }
 
     private void enrols() {

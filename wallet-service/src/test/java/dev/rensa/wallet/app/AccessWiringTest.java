@@ -18,4 +18,12 @@ class AccessWiringTest {
         assertThatCode(() -> AccessWiring.requireAudience(false, Optional.empty()))
                 .doesNotThrowAnyException();
     }
+
+    @Test
+    void shouldGuessNoClaimForTheRoles() {
+        assertThatThrownBy(() -> AccessWiring.requireRolesClaim(true, Optional.empty()))
+                .hasMessageContaining("quarkus.oidc.roles.role-claim-path");
+        assertThatCode(() -> AccessWiring.requireRolesClaim(false, Optional.empty()))
+                .doesNotThrowAnyException();
+    }
 }

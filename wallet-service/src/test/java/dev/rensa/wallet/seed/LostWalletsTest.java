@@ -206,6 +206,21 @@ class LostWalletsTest {
     }
 
     @Test
+    void shouldOpenTheReviewIfTheLedgerKnowsTheNextWallet() {
+        // A number far ahead of the clock is given again in any minute.
+        wallet.createWallet("first", null);
+        wallet.database().update("UPDATE wallet_number SET last_number = last_number + 100");
+        Wallet lost = wallet.createWallet("lost", null);
+        chain.fund(keyOf(lost), 5);
+        wallet.round();
+        wallet.database().update("UPDATE wallet_number SET last_number = last_number - 1");
+
+        assertThatThrownBy(() -> wallet.createWallet("next", null)).hasMessageContaining("searching");
+
+        assertThat(wallet.engine().review().last()).isPresent();
+    }
+
+    @Test
     void shouldSearchNoOldBlocksForANewWallet() {
         wallet.createWallet("named", "cafe");
         wallet.createWallet("numbered", null);

@@ -90,6 +90,8 @@ class TillPageTest extends PageTestBase {
         STANDSTILL,
         /** The wallet refuses orders, because the ledger already has them. */
         ORDER_PAID,
+        /** The wallet knows no sale, and does not say that it is unpaid. */
+        LOST_SALE,
         /** Orders get the answer in {@code refusal}. */
         REFUSES
     }
@@ -144,6 +146,7 @@ class TillPageTest extends PageTestBase {
         findsASaleAfterALostAnswerAndAReload();
         showsNoSuccessBeforeFinality();
         doesNotChargeACustomerWhoHasLeft();
+        doesNotCallASaleCancelledThatARestoreMayHaveLost();
         namesTheCauseOfARefusal();
         resumesARequestOfTheLastRelease();
         refundsAPartOnceAfterALostAnswer();
@@ -408,6 +411,20 @@ class TillPageTest extends PageTestBase {
         sales().body("sales", hasSize(4));
     }
 
+    private void doesNotCallASaleCancelledThatARestoreMayHaveLost() {
+        charge("41", Line.DOWN);
+        assertThat(title()).hasText("No answer yet");
+        button(till, "Cancel the sale").click();
+        line = Line.LOST_SALE;
+        assertThat(answer()).hasAttribute("data-state", "absent");
+
+        till.evaluate("window.later = 8_000_000");
+
+        assertThat(answer()).containsText("cannot tell whether this sale was paid");
+        line = Line.OPEN;
+        answer().locator("[data-part=next]").click();
+    }
+
     private void namesTheCauseOfARefusal() {
         scan();
         till.getByLabel("Earn").fill("43");
@@ -630,6 +647,8 @@ class TillPageTest extends PageTestBase {
             route.fulfill(new Route.FulfillOptions()
                     .setStatus(409)
                     .setBody("{\"code\":\"order-paid\",\"detail\":\"do not charge this sale again\"}"));
+        } else if (line == Line.LOST_SALE && route.request().url().endsWith("/refunds")) {
+            route.fulfill(new Route.FulfillOptions().setStatus(404).setBody("{\"code\":\"unknown-order\"}"));
         } else if (line == Line.REFUSES && orders) {
             LostAnswerPageTest.answering(refusal).accept(route);
         } else if (line == Line.IMPATIENT) {

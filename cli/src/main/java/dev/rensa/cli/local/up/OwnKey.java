@@ -105,7 +105,13 @@ final class OwnKey {
         return line.map(MemberLine::name).orElse(MemberLine.isName(ofUser) ? ofUser : "node" + digits);
     }
 
+    /** Keeps another key of that file beside it, because it may be the only copy. */
     void write(Path file) throws IOException {
+        Optional<String> former = DurableFiles.readValue(file).filter(stored -> !stored.equals(secret));
+        if (former.isPresent()) {
+            Path kept = file.resolveSibling(file.getFileName() + ".before-" + key.toHex());
+            DurableFiles.writeSecret(kept, (former.get() + "\n").getBytes(StandardCharsets.UTF_8));
+        }
         DurableFiles.writeSecret(file, (secret + "\n").getBytes(StandardCharsets.UTF_8));
     }
 }

@@ -155,11 +155,16 @@ class OtherMachinesTest {
         found();
         Path blocks = test.write("node-1/chain/blocks", "");
         MemberLine successor = member("new", "bank", "33");
+        String former = Files.readString(test.home.ownKeyFile());
 
         start("--validator '@/new'");
         start("--genesis '@/own/genesis.json'");
 
         assertThat(test.home.ownKeyFile()).hasContent("33".repeat(32));
+        assertThat(test.home
+                        .ownKeyFile()
+                        .resolveSibling("node.key.before-" + successor.key().toHex()))
+                .hasContent(former);
         assertThat(test.home.membersFile()).hasContent(shop + " # since May\n" + successor);
         assertThat(blocks).exists();
     }

@@ -1,5 +1,6 @@
 package dev.rensa.explorer.api.query;
 
+import dev.rensa.explorer.api.problem.ExplorerProblem;
 import dev.rensa.explorer.index.AccountEntry;
 import dev.rensa.explorer.index.AccountEntry.Reward;
 import dev.rensa.explorer.index.AccountEntry.Transfer;
@@ -13,6 +14,7 @@ import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.transaction.CoinTransaction;
 import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.service.books.CsvTable;
+import dev.rensa.service.http.ProblemException;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -26,9 +28,6 @@ import java.util.stream.Stream;
 /** An account's history as a table (RFC 4180), newest first, written page by page. */
 @ApplicationScoped
 public class HistoryCsv {
-
-    /** Maximum number of rows, within the limit of spreadsheets. */
-    static final int MAX_ROWS = 1_000_000;
 
     private static final String HEAD =
             "time,height,position,id,direction,counterparty,amount_mon,fee_mon,nonce,memo,block\r\n";
@@ -54,12 +53,15 @@ public class HistoryCsv {
                     case Reward reward -> List.of(row(reward));
                 };
                 rows += lines.size();
-                if (rows <= MAX_ROWS) {
-                    writer.write(String.join("", lines));
+                if (rows > CsvTable.MAX_ROWS) {
+                    throw new ProblemException(
+                            ExplorerProblem.OUT_OF_RANGE,
+                            "The history has more than " + CsvTable.MAX_ROWS + " rows. Choose a shorter period.");
                 }
+                writer.write(String.join("", lines));
             }
             last = page.last();
-        } while (page.entries().size() == AccountHistory.PAGE && rows < MAX_ROWS);
+        } while (page.entries().size() == AccountHistory.PAGE);
         writer.flush();
     }
 

@@ -45,6 +45,8 @@ class ChartProductionTest {
                 "routeWithoutTls | " + GATEWAY
                         + "httpRoute.hosts.wallet=w.org,httpRoute.parentRefs[0].sectionName=http",
                 "routeWithoutTls | " + GATEWAY + "httpRoute.hosts.wallet=w.org,httpRoute.parentRefs[0].sectionName=web",
+                "routeWithoutTls | " + GATEWAY
+                        + "httpRoute.hosts.wallet=w.org,httpRoute.parentRefs[0].sectionName=https-redirect",
                 "routeWithoutTls | wallet.service.type=LoadBalancer",
                 "routeWithoutTls | node.service.type=NodePort,allowUnsafe.ledgerWithoutSignIn=true",
                 "routeWithoutTls | " + SIGN_IN + "wallet.tls.existingSecret=t",

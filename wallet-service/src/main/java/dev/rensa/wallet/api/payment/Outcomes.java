@@ -49,6 +49,7 @@ public final class Outcomes {
             WalletProblem.UNKNOWN_ACCOUNT.code(),
             WalletProblem.WATCH_ONLY.code(),
             WalletProblem.UNKNOWN_CARD.code(),
+            WalletProblem.TOO_MANY_GUESSES.code(),
             WalletProblem.UNKNOWN_ORDER.code());
 
     private static final Logger LOG = Logger.getLogger(Outcomes.class);

@@ -22,6 +22,9 @@ public interface LossStore {
      */
     void checkSenders(Set<PublicKey> senders, long unreadMillis, long beforeMillis);
 
+    /** Records a rollback from before this time, because the ledger knows the wallet of an unused number. */
+    void noteLostWallet(long beforeMillis);
+
     /** Notes that another program pays from these accounts. */
     void markPaidElsewhere(Set<PublicKey> senders);
 

@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
  * person remembers why it must not be.
  *
  * <ol>
- *   <li>A restore records its loss. A rollback is recorded when an audit entry is gone, or when a recovery phase reads
- *       forgotten transactions.
+ *   <li>A restore records its loss. A rollback is recorded when an audit entry is gone, when a recovery phase reads
+ *       forgotten transactions, or when the ledger knows a new wallet already.
  *   <li>The API then admits only the administrators of the settings, and the writer signs no payment.
  *   <li>An administrator repeats the lost changes, and confirms.
  * </ol>
@@ -115,12 +115,25 @@ public final class RestoreReview {
     /**
      * Remembers the accounts that another program has paid from while the wallet was watching. Otherwise each payment of
      * that program during a restart would close the service. Call it after the blocks are stored.
+     *
+     * @param phase from before the blocks were stored, like the mempools
+     * @param mempools their transactions are the wallet's own, from the lost time
      */
-    public void notePaidElsewhere(RecoveryPhase.State phase, List<Transaction> forgotten) {
-        Set<PublicKey> senders = sendersOf(forgotten);
-        if (!senders.isEmpty() && Collections.disjoint(phase.waits(), UNREAD) && !isOpen()) {
+    public void notePaidElsewhere(RecoveryPhase.State phase, Mempools mempools, List<Transaction> forgotten) {
+        Set<PublicKey> senders = sendersOf(forgotten.stream()
+                .filter(each -> each.nonce() >= mempools.nextNonceOf(each.sender()))
+                .toList());
+        boolean isWatching =
+                Collections.disjoint(phase.waits(), UNREAD) && !phase.waits().contains(RecoveryWait.OWN_NODES);
+        if (!senders.isEmpty() && isWatching && !isOpen()) {
             store.markPaidElsewhere(senders);
         }
+    }
+
+    /** The ledger knows the wallet of a number that the database has never given out. */
+    public void noteLostWallet(RecoveryPhase.State phase) {
+        store.noteLostWallet(phase.sinceMillis());
+        refresh();
     }
 
     /** All wallets of a test network pay from the faucet's account, so it is left out. */

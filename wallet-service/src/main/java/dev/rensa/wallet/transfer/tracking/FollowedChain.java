@@ -15,6 +15,7 @@ import dev.rensa.wallet.transfer.Forgotten;
 import dev.rensa.wallet.transfer.ReplicaId;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferStore;
+import dev.rensa.wallet.transfer.recovery.Mempools;
 import dev.rensa.wallet.transfer.recovery.RecoveryPhase;
 import dev.rensa.wallet.transfer.writer.TransferWriter;
 import dev.rensa.wallet.transfer.writer.WriterState;
@@ -127,7 +128,9 @@ public final class FollowedChain {
         Optional<List<Transaction>> notOpenHere = notOpenHere(bodies);
         // A transfer is stored before its transaction is sent, so these answers stay true until the commit.
         Optional<List<Transaction>> forgotten = notOpenHere.map(each -> chainStore.unrecorded(network, each));
-        phase.review().noteBlocks(phase.state(), bodies, forgotten.orElse(List.of()));
+        RecoveryPhase.State before = phase.state();
+        Mempools reported = phase.mempools();
+        phase.review().noteBlocks(before, bodies, forgotten.orElse(List.of()));
         RequestIds income = new RequestIds(network, bodies, payments, notOpenHere.orElse(List.of()), chainStore);
         boolean isApplied = writer.call(network, state -> {
             if (reloadAfterTakeover(state) || (state.leases().holdsChain() && forgotten.isEmpty())) {
@@ -148,7 +151,7 @@ public final class FollowedChain {
         if (isApplied) {
             remember(fork, applied);
             bestWork = work;
-            phase.review().notePaidElsewhere(phase.state(), forgotten.orElse(List.of()));
+            phase.review().notePaidElsewhere(before, reported, forgotten.orElse(List.of()));
         }
         return isApplied;
     }

@@ -16,6 +16,7 @@ import dev.rensa.wallet.node.OwnNodes;
 import dev.rensa.wallet.store.JdbcForgottenStore;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferState;
+import dev.rensa.wallet.transfer.recovery.Loss;
 import dev.rensa.wallet.transfer.recovery.RecoveryNeed;
 import dev.rensa.wallet.transfer.recovery.RecoveryPhase;
 import dev.rensa.wallet.transfer.recovery.RecoveryWait;
@@ -162,6 +163,57 @@ class OwnMempoolsTest {
 
         late.setDown(false);
         assertThatItIsPaidOnce(repeated);
+    }
+
+    @Test
+    void shouldWaitAfterAFailoverThatOnlyTheAuditLogGivesAway() {
+        TestDatabase snapshot = database.copyTo(directory.resolve("snapshot"));
+        payWhatOnlyTheLateNodeKeeps();
+        database = snapshot;
+        restart(up, late);
+        wallet.audit().add("key:me", "key-revoked", "key 1");
+        database.execute("DELETE FROM audit_entry WHERE action = 'key-revoked'");
+        wallet.engine().review().refresh();
+        wallet.round();
+
+        Transfer repeated = repeat(wallet);
+        assertThatItWaits(repeated, "late");
+
+        late.setDown(false);
+        assertThatItIsPaidOnce(repeated);
+    }
+
+    @Test
+    void shouldWaitForAllNodesIfNoSettingNamesTheOwnOnes() throws IOException {
+        own = OwnNodes.FIRST;
+        loseAndRestore(emptyDatabase(), up, late);
+
+        Transfer repeated = repeat(wallet);
+        assertThatItWaits(repeated, "late");
+
+        late.setDown(false);
+        assertThatItIsPaidOnce(repeated);
+    }
+
+    @ParameterizedTest(name = "the node has reported them first: {0}")
+    @ValueSource(booleans = {false, true})
+    void shouldNoticeALaterSnapshotAfterItsOwnLateTransactions(boolean areReported) throws IOException {
+        loseAndRestore(emptyDatabase(), up, late);
+        late.setDown(!areReported);
+        wallet.round();
+        chain.mineExactly(forgotten);
+        wallet.round();
+        late.keepUnshared(List.of());
+        late.setDown(false);
+        wallet.runUntil(wallet.engine().phase()::knowsAllTransactions);
+        TestDatabase snapshot = database.copyTo(directory.resolve("snapshot"));
+        Transfer lost = wallet.pay(payer, FIRST, 1, "lost").join().transfer();
+        wallet.runUntil(() -> wallet.isIn(lost, TransferState.FINAL));
+
+        database = snapshot;
+        restart(up, late);
+
+        assertThat(wallet.engine().review().last().map(Loss::cause)).contains(Loss.Cause.ROLLBACK);
     }
 
     @Test

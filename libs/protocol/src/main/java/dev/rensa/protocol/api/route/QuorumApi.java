@@ -83,7 +83,7 @@ public interface QuorumApi {
     @APIResponse(responseCode = "409")
     CompletionStage<ValidatorsView> disarmRules();
 
-    /** Without a situation, it lets a validator vote that has lost its vote records, and confirms no date. */
+    /** With force instead of a situation, it lets a validator vote that has lost its vote records, and confirms no date. */
     @Administrative
     @POST
     @Path("validators/resume")
@@ -98,7 +98,11 @@ public interface QuorumApi {
                             minLength = 1,
                             examples = "5f0c6e1d9a3b7c42")
                     @Nullable
-                    String situation);
+                    String situation,
+            @QueryParam("force")
+                    @DefaultValue("false")
+                    @Schema(description = "Without a situation: vote at once, and check nothing", examples = "false")
+                    boolean force);
 
     /** A block without a certificate is proven by a later one. Above the tip the page is empty. */
     @GET
