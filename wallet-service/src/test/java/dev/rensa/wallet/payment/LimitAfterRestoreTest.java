@@ -99,7 +99,7 @@ class LimitAfterRestoreTest {
         assertThat(repeatedWhileBusy(() -> pay("more", 31))).isEqualTo("day-limit");
 
         clock.pass(Duration.ofHours(25));
-        assertThat(answerTo(() -> pay("tomorrow", 100))).isEqualTo("accepted");
+        assertThat(repeatedWhileBusy(() -> pay("tomorrow", 100))).isEqualTo("accepted");
     }
 
     @ParameterizedTest(name = "each payment: {0}")
