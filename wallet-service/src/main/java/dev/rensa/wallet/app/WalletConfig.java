@@ -31,7 +31,8 @@ public interface WalletConfig {
 
     /**
      * The nodes that you run: URLs of {@code rensa.wallet.nodes}, and {@code dns} for all that are found by names. The
-     * wallet relies on them where no proof covers an answer. The default is the first node.
+     * wallet relies on them where no proof covers an answer. Without it, the wallet relies on the first node, and
+     * waits for all nodes after a restore.
      */
     Optional<List<String>> ownNodes();
 

@@ -110,7 +110,7 @@ public final class NewWallets {
         if (isKnownAsUsed(derived)) {
             // The database went back unnoticed, and the search finds the other wallets of that time too.
             numbers.change(present -> present.afterLoss(0, clock.millis()));
-            phase.review().noteLostWallet(phase.state());
+            phase.review().noteLostWallet();
             throw searching();
         }
         scope.write(derived.wallet(), () -> wallets.addDerived(derived, false));

@@ -93,9 +93,11 @@ public final class JdbcLossStore implements LossStore {
     }
 
     @Override
-    public void noteLostWallet(long beforeMillis) {
-        openRollback(
-                lastChangeBefore(beforeMillis).orElse(beforeMillis), "the ledger has a wallet that the database lacks");
+    public void noteLostWallet() {
+        // Nothing dates this loss, so the review covers all that the audit log has.
+        long fromMillis = database.first("SELECT at FROM audit_entry ORDER BY id LIMIT 1", row -> row.getLong(1))
+                .orElse(0L);
+        openRollback(fromMillis, "the ledger has a wallet that the database lacks");
     }
 
     @Override

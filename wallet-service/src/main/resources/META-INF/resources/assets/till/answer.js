@@ -42,7 +42,7 @@ export function answerView(request, resumed, counter) {
     }
     counter.next();
   });
-  parts.cancel.addEventListener("click", () => counter.send(cancelRequest(request.asset, request.sale)));
+  parts.cancel.addEventListener("click", () => counter.send(cancelRequest(request.asset, request.sale, request.soldAt)));
   parts.again.addEventListener("click", () => counter.send(request, true));
   parts.change.addEventListener("click", () => counter.lookUp([card]));
   view.update({ state: "sending" });

@@ -111,7 +111,8 @@ export class Counter {
       this.#show(refundView(asset, sale, this));
     } else if (await ask(say("tillCancelAsk", sale.order), say("tillCancelledHelp"), say("tillCancel"))) {
       const quantity = exact(sale.spent.quantity) > 0n ? sale.spent.quantity : undefined;
-      this.send(cancelRequest(asset, { order: sale.order, quantity, earnQuantity: sale.earned.quantity }));
+      const cancelled = { order: sale.order, quantity, earnQuantity: sale.earned.quantity };
+      this.send(cancelRequest(asset, cancelled, sale.atMillis));
     }
   }
 

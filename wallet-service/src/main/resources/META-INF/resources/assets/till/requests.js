@@ -2,7 +2,7 @@
 //
 // A request is stored in the browser before it is sent, and stays there until the cashier has seen its end. It has its
 // own order number or idempotency key, so sending it again never pays again.
-import { call, freshName, post } from "../wallet/api.js";
+import { call, freshName, get, post } from "../wallet/api.js";
 import { keep, kept } from "./storage.js";
 
 const WAIT = { Prefer: "wait=10" };
@@ -18,12 +18,16 @@ const ARRIVAL_MILLIS = 45_000;
 const STALL_MILLIS = 3_600_000;
 const STALL_PAUSE_MILLIS = 10_000;
 
+/** How far a tablet's clock may be ahead of the wallet's. */
+const SKEW_MILLIS = 86_400_000;
+
 /** 64 random bits keep apart the orders of all tills of a shop. */
 const ORDER_DIGITS = 16;
 
 export function saleRequest(asset, card, quantity, earnQuantity) {
   const order = freshName().slice(0, ORDER_DIGITS).toUpperCase().replace(/.{4}(?!$)/g, "$&-");
-  return { id: order, order, asset, sale: { order, card, asset: asset.asset, quantity, earnQuantity } };
+  const sale = { order, card, asset: asset.asset, quantity, earnQuantity };
+  return { id: order, order, asset, sale, soldAt: Date.now() };
 }
 
 /** Without a quantity, it undoes all that is left. */
@@ -32,8 +36,8 @@ export function refundRequest(asset, sale, quantity) {
 }
 
 /** Ends a sale whose result is not known. The sale then takes nothing, or returns what it took. */
-export function cancelRequest(asset, { order, card, quantity, earnQuantity }) {
-  return { id: `cancel ${order}`, order, asset, cancel: { card, quantity, earnQuantity } };
+export function cancelRequest(asset, { order, card, quantity, earnQuantity }, soldAt) {
+  return { id: `cancel ${order}`, order, asset, cancel: { card, quantity, earnQuantity }, soldAt };
 }
 
 /** Stores a request that the cashier sends now. A cancellation replaces its sale. */
@@ -91,17 +95,24 @@ async function cancel(request) {
     return { state: state ?? "cancelling", sale, refund };
   } catch (failure) {
     if (failure.code === "unknown-order") {
-      if (!isOlder(request.sentAt, STALL_MILLIS)) {
-        return { state: "absent" };
-      }
-      // After a restore, the wallet may have lost a paid sale together with its customer.
-      return failure.outcome === "unpaid" ? { state: "cancelled" } : { state: "refused", failure };
+      return isOlder(request.sentAt, STALL_MILLIS) ? endUnknown(request, failure) : { state: "absent" };
     }
     if (failure.code === "sale-failed") {
       return { state: "cancelled" };
     }
     const mayPass = !failure.outcome || ["locked", "sale-pending"].includes(failure.code);
     return { state: mayPass ? "cancelling" : "refused", failure };
+  }
+}
+
+/** A restore can have taken a paid sale together with its customer, but only a sale from before that restore. */
+async function endUnknown({ soldAt = 0 }, failure) {
+  try {
+    const { lostUntilMillis } = await get("/tills/current");
+    const mayBeLost = lostUntilMillis !== undefined && soldAt < lostUntilMillis + SKEW_MILLIS;
+    return mayBeLost ? { state: "refused", failure } : { state: "cancelled" };
+  } catch {
+    return { state: "absent" };
   }
 }
 

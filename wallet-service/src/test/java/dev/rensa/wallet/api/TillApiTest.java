@@ -110,6 +110,7 @@ class TillApiTest {
         try {
             phase.review().refresh();
 
+            as(till).get("/tills/current").then().body("lostUntilMillis", equalTo(2000));
             Rounds.await()
                     .until(() -> post(till, "/sales", sale)
                             .body("outcome", nullValue())

@@ -26,6 +26,7 @@ import dev.rensa.wallet.received.ReceivedStore;
 import dev.rensa.wallet.store.JdbcWalletNumberStore;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferState;
+import dev.rensa.wallet.transfer.recovery.Loss;
 import dev.rensa.wallet.transfer.recovery.RecoveryNeed;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -209,6 +210,7 @@ class LostWalletsTest {
     void shouldOpenTheReviewIfTheLedgerKnowsTheNextWallet() {
         // A number far ahead of the clock is given again in any minute.
         wallet.createWallet("first", null);
+        wallet.database().update("UPDATE audit_entry SET at = 1000");
         wallet.database().update("UPDATE wallet_number SET last_number = last_number + 100");
         Wallet lost = wallet.createWallet("lost", null);
         chain.fund(keyOf(lost), 5);
@@ -217,7 +219,7 @@ class LostWalletsTest {
 
         assertThatThrownBy(() -> wallet.createWallet("next", null)).hasMessageContaining("searching");
 
-        assertThat(wallet.engine().review().last()).isPresent();
+        assertThat(wallet.engine().review().last().map(Loss::fromMillis)).contains(1000L);
     }
 
     @Test

@@ -90,8 +90,8 @@ class TillPageTest extends PageTestBase {
         STANDSTILL,
         /** The wallet refuses orders, because the ledger already has them. */
         ORDER_PAID,
-        /** The wallet knows no sale, and does not say that it is unpaid. */
-        LOST_SALE,
+        /** The wallet has lost data until {@code lostUntilMillis}. */
+        RESTORED,
         /** Orders get the answer in {@code refusal}. */
         REFUSES
     }
@@ -101,6 +101,7 @@ class TillPageTest extends PageTestBase {
     private volatile boolean mining;
     private Line line = Line.OPEN;
     private WalletAnswer refusal = WalletAnswer.LOCKED;
+    private long lostUntilMillis;
     private Page office;
     private Page till;
     private String bakery;
@@ -146,7 +147,7 @@ class TillPageTest extends PageTestBase {
         findsASaleAfterALostAnswerAndAReload();
         showsNoSuccessBeforeFinality();
         doesNotChargeACustomerWhoHasLeft();
-        doesNotCallASaleCancelledThatARestoreMayHaveLost();
+        warnsOnlyOfASaleThatARestoreMayHaveLost();
         namesTheCauseOfARefusal();
         resumesARequestOfTheLastRelease();
         refundsAPartOnceAfterALostAnswer();
@@ -411,18 +412,25 @@ class TillPageTest extends PageTestBase {
         sales().body("sales", hasSize(4));
     }
 
-    private void doesNotCallASaleCancelledThatARestoreMayHaveLost() {
+    private void warnsOnlyOfASaleThatARestoreMayHaveLost() {
+        lostUntilMillis = 1_800_005_000_000L;
+        cancelUnknownSaleAndWaitUntil(8_000_000);
+        assertThat(answer()).containsText("cannot tell whether this sale was paid");
+        answer().locator("[data-part=next]").click();
+
+        lostUntilMillis = 1_790_000_000_000L;
+        cancelUnknownSaleAndWaitUntil(12_000_000);
+        assertThat(answer()).hasAttribute("data-state", "cancelled");
+        line = Line.OPEN;
+    }
+
+    private void cancelUnknownSaleAndWaitUntil(long laterMillis) {
         charge("41", Line.DOWN);
         assertThat(title()).hasText("No answer yet");
         button(till, "Cancel the sale").click();
-        line = Line.LOST_SALE;
+        line = Line.RESTORED;
         assertThat(answer()).hasAttribute("data-state", "absent");
-
-        till.evaluate("window.later = 8_000_000");
-
-        assertThat(answer()).containsText("cannot tell whether this sale was paid");
-        line = Line.OPEN;
-        answer().locator("[data-part=next]").click();
+        till.evaluate("window.later = " + laterMillis);
     }
 
     private void namesTheCauseOfARefusal() {
@@ -647,8 +655,10 @@ class TillPageTest extends PageTestBase {
             route.fulfill(new Route.FulfillOptions()
                     .setStatus(409)
                     .setBody("{\"code\":\"order-paid\",\"detail\":\"do not charge this sale again\"}"));
-        } else if (line == Line.LOST_SALE && route.request().url().endsWith("/refunds")) {
+        } else if (line == Line.RESTORED && route.request().url().endsWith("/refunds")) {
             route.fulfill(new Route.FulfillOptions().setStatus(404).setBody("{\"code\":\"unknown-order\"}"));
+        } else if (line == Line.RESTORED && route.request().url().endsWith("/tills/current")) {
+            route.fulfill(new Route.FulfillOptions().setBody("{\"lostUntilMillis\":" + lostUntilMillis + "}"));
         } else if (line == Line.REFUSES && orders) {
             LostAnswerPageTest.answering(refusal).accept(route);
         } else if (line == Line.IMPATIENT) {

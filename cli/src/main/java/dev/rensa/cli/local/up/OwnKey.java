@@ -109,7 +109,11 @@ final class OwnKey {
     void write(Path file) throws IOException {
         Optional<String> former = DurableFiles.readValue(file).filter(stored -> !stored.equals(secret));
         if (former.isPresent()) {
-            Path kept = file.resolveSibling(file.getFileName() + ".before-" + key.toHex());
+            Path kept = Stream.iterate(1, number -> number + 1)
+                    .map(number -> file.resolveSibling(file.getFileName() + ".former-" + number))
+                    .filter(path -> !Files.exists(path))
+                    .findFirst()
+                    .orElseThrow();
             DurableFiles.writeSecret(kept, (former.get() + "\n").getBytes(StandardCharsets.UTF_8));
         }
         DurableFiles.writeSecret(file, (secret + "\n").getBytes(StandardCharsets.UTF_8));

@@ -156,15 +156,14 @@ class OtherMachinesTest {
         Path blocks = test.write("node-1/chain/blocks", "");
         MemberLine successor = member("new", "bank", "33");
         String former = Files.readString(test.home.ownKeyFile());
+        Path earlier = Files.writeString(test.home.ownKeyFile().resolveSibling("node.key.former-1"), "an earlier key");
 
         start("--validator '@/new'");
         start("--genesis '@/own/genesis.json'");
 
         assertThat(test.home.ownKeyFile()).hasContent("33".repeat(32));
-        assertThat(test.home
-                        .ownKeyFile()
-                        .resolveSibling("node.key.before-" + successor.key().toHex()))
-                .hasContent(former);
+        assertThat(earlier).hasContent("an earlier key");
+        assertThat(earlier.resolveSibling("node.key.former-2")).hasContent(former);
         assertThat(test.home.membersFile()).hasContent(shop + " # since May\n" + successor);
         assertThat(blocks).exists();
     }

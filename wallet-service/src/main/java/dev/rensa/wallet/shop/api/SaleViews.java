@@ -21,7 +21,13 @@ public final class SaleViews {
     }
 
     /** What a till's key is for. */
-    public record TillView(String name, String shop, String shopName, List<TillAssetView> assets) {}
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    public record TillView(
+            String name,
+            String shop,
+            String shopName,
+            List<TillAssetView> assets,
+            @Nullable Long lostUntilMillis) {}
 
     /** A sale as it is now. */
     @JsonInclude(JsonInclude.Include.NON_NULL)

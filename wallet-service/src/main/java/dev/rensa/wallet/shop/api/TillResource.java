@@ -3,7 +3,9 @@ package dev.rensa.wallet.shop.api;
 import dev.rensa.wallet.api.common.Presenter;
 import dev.rensa.wallet.api.common.TillAssetView;
 import dev.rensa.wallet.shop.sale.Seller;
+import dev.rensa.wallet.transfer.recovery.Loss;
 import dev.rensa.wallet.transfer.recovery.RecoveryNeeds;
+import dev.rensa.wallet.transfer.recovery.RecoveryPhase;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.annotation.security.RolesAllowed;
 import jakarta.ws.rs.GET;
@@ -23,11 +25,13 @@ public class TillResource {
     private final SellerLookup sellers;
     private final CardPresenter cards;
     private final Presenter presenter;
+    private final RecoveryPhase phase;
 
-    TillResource(SellerLookup sellers, CardPresenter cards, Presenter presenter) {
+    TillResource(SellerLookup sellers, CardPresenter cards, Presenter presenter, RecoveryPhase phase) {
         this.sellers = sellers;
         this.cards = cards;
         this.presenter = presenter;
+        this.phase = phase;
     }
 
     @GET
@@ -41,6 +45,7 @@ public class TillResource {
                 till.till(),
                 shop,
                 cards.shopName(till.shop()).orElse(shop),
-                till.assets().stream().map(TillAssetView::of).toList());
+                till.assets().stream().map(TillAssetView::of).toList(),
+                phase.review().last().map(Loss::untilMillis).orElse(null));
     }
 }

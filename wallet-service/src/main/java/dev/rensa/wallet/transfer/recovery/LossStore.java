@@ -22,8 +22,8 @@ public interface LossStore {
      */
     void checkSenders(Set<PublicKey> senders, long unreadMillis, long beforeMillis);
 
-    /** Records a rollback from before this time, because the ledger knows the wallet of an unused number. */
-    void noteLostWallet(long beforeMillis);
+    /** Records a rollback of unknown length, because the ledger knows the wallet of an unused number. */
+    void noteLostWallet();
 
     /** Notes that another program pays from these accounts. */
     void markPaidElsewhere(Set<PublicKey> senders);

@@ -131,8 +131,8 @@ public final class RestoreReview {
     }
 
     /** The ledger knows the wallet of a number that the database has never given out. */
-    public void noteLostWallet(RecoveryPhase.State phase) {
-        store.noteLostWallet(phase.sinceMillis());
+    public void noteLostWallet() {
+        store.noteLostWallet();
         refresh();
     }
 
