@@ -90,7 +90,7 @@ class TillPageTest extends PageTestBase {
         STANDSTILL,
         /** The wallet refuses orders, because the ledger already has them. */
         ORDER_PAID,
-        /** The wallet has lost data until {@code lostUntilMillis}. */
+        /** The wallet knows no sale, and does not say that it is unpaid. */
         RESTORED,
         /** Orders get the answer in {@code refusal}. */
         REFUSES
@@ -413,6 +413,10 @@ class TillPageTest extends PageTestBase {
     }
 
     private void warnsOnlyOfASaleThatARestoreMayHaveLost() {
+        till.route(
+                "**/tills/current",
+                route -> route.fulfill(
+                        new Route.FulfillOptions().setBody("{\"lostUntilMillis\":" + lostUntilMillis + "}")));
         lostUntilMillis = 1_800_005_000_000L;
         cancelUnknownSaleAndWaitUntil(8_000_000);
         assertThat(answer()).containsText("cannot tell whether this sale was paid");
@@ -421,6 +425,7 @@ class TillPageTest extends PageTestBase {
         lostUntilMillis = 1_790_000_000_000L;
         cancelUnknownSaleAndWaitUntil(12_000_000);
         assertThat(answer()).hasAttribute("data-state", "cancelled");
+        till.unroute("**/tills/current");
         line = Line.OPEN;
     }
 
@@ -657,8 +662,6 @@ class TillPageTest extends PageTestBase {
                     .setBody("{\"code\":\"order-paid\",\"detail\":\"do not charge this sale again\"}"));
         } else if (line == Line.RESTORED && route.request().url().endsWith("/refunds")) {
             route.fulfill(new Route.FulfillOptions().setStatus(404).setBody("{\"code\":\"unknown-order\"}"));
-        } else if (line == Line.RESTORED && route.request().url().endsWith("/tills/current")) {
-            route.fulfill(new Route.FulfillOptions().setBody("{\"lostUntilMillis\":" + lostUntilMillis + "}"));
         } else if (line == Line.REFUSES && orders) {
             LostAnswerPageTest.answering(refusal).accept(route);
         } else if (line == Line.IMPATIENT) {
