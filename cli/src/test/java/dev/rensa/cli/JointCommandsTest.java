@@ -3,6 +3,8 @@ package dev.rensa.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rensa.client.json.JsonObject;
+import dev.rensa.protocol.address.Address;
+import dev.rensa.protocol.crypto.PublicKey;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -124,6 +126,51 @@ class JointCommandsTest {
         assertThat(run("show ~/genesis --save-digest ~/digest" + ACCOUNT, "").status())
                 .isEqualTo(2);
         assertThat(folder.resolve("digest")).doesNotExist();
+    }
+
+    @Test
+    void shouldNameTheFileThatIsWrong() throws IOException {
+        String proposal = Files.readString(folder.resolve("pay"));
+        Files.writeString(folder.resolve("cut"), proposal.substring(0, proposal.length() - 40));
+        Files.writeString(folder.resolve("empty"), "");
+        run(propose.replace("pay 2 --out ~/pay", "pay 3 --out ~/other"), "");
+
+        assertThat(run("submit ~/pay ~/cut ~/pay" + ACCOUNT, "").err()).contains(folder.resolve("cut") + ": ");
+        assertThat(run("combine ~/pay ~/other" + ACCOUNT, "").err()).contains(folder.resolve("other") + ": ");
+        assertThat(run("sign ~/pay --signature ~/empty" + ACCOUNT, "").err())
+                .contains(folder.resolve("empty") + ": This has no readable signature");
+        assertThat(run("key --name c --public-key ~/empty", "").err())
+                .contains(folder.resolve("empty") + ": This has no readable public key");
+        assertThat(run("show --account ~/cut", "").err()).contains(folder.resolve("cut") + ": ");
+    }
+
+    @Test
+    void shouldSayThatALateProposalIsDead() {
+        node.on("GET /status", status.replace("'rules':4", "'rules':4,'timeMillis':1000000000000"));
+        String payee = new Address("ex", PublicKey.fromHex("22".repeat(32))).toString();
+        assertThat(run("propose hold 1 --for 1hour --out ~/late --to " + payee + ACCOUNT, "")
+                        .status())
+                .isZero();
+
+        assertThat(run("sign ~/late --words ~/a" + ACCOUNT, "y\n").err())
+                .containsSubsequence("WARNING: Its deadline 2001-09-09T02:46:40Z has passed", "Sign all of this");
+        run("sign ~/late --yes --words ~/b" + ACCOUNT, "");
+        assertThat(said).contains("too late").doesNotContain("Anybody can submit");
+
+        node.on("POST /transactions", 422, "{'code':'deadline-passed'}");
+        assertThat(run("submit ~/late" + ACCOUNT, "").err())
+                .contains("Make a new proposal with --nonce 0")
+                .doesNotContain("later");
+    }
+
+    @Test
+    void shouldNameTheRealLimitsOfAmountAndFee() {
+        String other = propose.replace("~/pay", "~/other");
+
+        assertThat(run(other.replace("pay 2", "pay 92233720368.54775807") + " --fee 1", "")
+                        .err())
+                .contains("and fee together may be at most");
+        assertThat(run(other + " --fee 0", "")).isEqualTo(new CliRun(0, ""));
     }
 
     private CliRun run(String line, String input) {

@@ -6,6 +6,7 @@ import dev.rensa.cli.terminal.CommandFailure;
 import dev.rensa.cli.terminal.ExitStatus;
 import dev.rensa.cli.terminal.Terminal;
 import dev.rensa.cli.terminal.UserFiles;
+import dev.rensa.client.error.JointException;
 import dev.rensa.client.joint.JointAccount;
 import dev.rensa.client.joint.Proposal;
 import dev.rensa.client.joint.Signer;
@@ -21,10 +22,13 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
+import java.time.Instant;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -45,7 +49,7 @@ final class AccountFile {
     Path file = Path.of("");
 
     JointAccount read(Terminal terminal) {
-        JointAccount account = JointAccount.parse(UserFiles.readText(file, MAX_BYTES, terminal));
+        JointAccount account = naming(file, () -> JointAccount.parse(UserFiles.readText(file, MAX_BYTES, terminal)));
         ThisMachine.network(terminal)
                 .flatMap(settings -> settings.links().find(LinkEntry.NETWORK))
                 .filter(own -> !own.equals(account.networkHash()))
@@ -56,14 +60,38 @@ final class AccountFile {
     /** Reads one proposal from its copies. */
     Proposal read(List<Path> copies, Terminal terminal) {
         JointAccount account = read(terminal);
-        return copies.stream()
-                .map(copy -> read(account, copy, terminal))
-                .reduce(Proposal::combine)
-                .orElseThrow();
+        Proposal all = read(account, copies.getFirst(), terminal);
+        for (Path copy : copies.subList(1, copies.size())) {
+            Proposal next = read(account, copy, terminal);
+            Proposal earlier = all;
+            all = naming(copies.getFirst() + " and " + copy, () -> earlier.combine(next));
+        }
+        return all;
     }
 
     private static Proposal read(JointAccount account, Path copy, Terminal terminal) {
-        return Proposal.parse(account, UserFiles.readText(copy, MAX_PROPOSAL_BYTES, terminal));
+        return naming(copy, () -> Proposal.parse(account, UserFiles.readText(copy, MAX_PROPOSAL_BYTES, terminal)));
+    }
+
+    /** Adds the names of files to the library's refusal of their content. */
+    static <T> T naming(Object files, Supplier<T> reading) {
+        try {
+            return reading.get();
+        } catch (JointException e) {
+            throw new JointException(e.code(), files + ": " + e.getMessage());
+        }
+    }
+
+    /** What signers must know if this machine's clock has passed the proposal's deadline. */
+    static Optional<String> lateness(Proposal proposal) {
+        return proposal.deadline()
+                .filter(Instant.now()::isAfter)
+                .map(deadline -> "Its deadline " + deadline
+                        + " has passed. Unless it was carried out before, it is too late. `joint submit` tells which.");
+    }
+
+    static void warnIfLate(Proposal proposal, Terminal terminal) {
+        lateness(proposal).ifPresent(late -> terminal.note("WARNING: " + late));
     }
 
     /** Adds a proposal's signatures to its file, whole or not at all. It keeps those that the file has got meanwhile. */
@@ -109,6 +137,7 @@ final class AccountFile {
 
     static void show(Proposal proposal, Terminal terminal) {
         proposal.describe().forEach(terminal::say);
+        warnIfLate(proposal, terminal);
         terminal.result(json(proposal));
     }
 

@@ -73,7 +73,7 @@ public final class JointCommands {
         Path file = given.getFirst();
         Signer signer;
         if (publicKey != null) {
-            signer = Signer.of(name, UserFiles.read(file, MAX_OUTSIDE_BYTES, terminal));
+            signer = AccountFile.naming(file, () -> Signer.of(name, UserFiles.read(file, MAX_OUTSIDE_BYTES, terminal)));
         } else {
             try (PrivateKey key = newWords == null
                     ? RecoveryWords.SIGNER.read(file, terminal)
@@ -201,10 +201,16 @@ public final class JointCommands {
                     "With the words on standard input, Rensa cannot ask. Check the proposal with `joint show`, and add its --digest.");
         }
         proposal.describe().forEach(terminal.wantsJson() ? terminal::note : terminal::announce);
-        byte[] made = words != null
-                ? signWithWords(proposal, words, digest != null, terminal)
-                : UserFiles.read(Objects.requireNonNull(signature), MAX_OUTSIDE_BYTES, terminal);
-        report(file, AccountFile.update(file, proposal.withSignature(made)), terminal);
+        AccountFile.warnIfLate(proposal, terminal);
+        Proposal signed = words != null
+                ? proposal.withSignature(signWithWords(proposal, words, digest != null, terminal))
+                : attach(proposal, Objects.requireNonNull(signature), terminal);
+        report(file, AccountFile.update(file, signed), terminal);
+    }
+
+    private static Proposal attach(Proposal proposal, Path signature, Terminal terminal) {
+        return AccountFile.naming(
+                signature, () -> proposal.withSignature(UserFiles.read(signature, MAX_OUTSIDE_BYTES, terminal)));
     }
 
     private static byte[] signWithWords(Proposal proposal, Path words, boolean isConfirmed, Terminal terminal) {
@@ -240,10 +246,11 @@ public final class JointCommands {
     private static void report(Path file, Proposal proposal, Terminal terminal) {
         terminal.result(AccountFile.json(proposal));
         String names = proposal.signed().stream().map(Signer::name).collect(Collectors.joining(", "));
+        String next = proposal.missing() == 0
+                ? "Anybody can submit it."
+                : "It needs " + Display.count(proposal.missing(), "more signature") + ".";
         terminal.say(file + " is now signed by " + (names.isEmpty() ? "nobody" : names) + ". "
-                + (proposal.missing() == 0
-                        ? "Anybody can submit it."
-                        : "It needs " + Display.count(proposal.missing(), "more signature") + "."));
+                + AccountFile.lateness(proposal).orElse(next));
     }
 
     @Command(

@@ -12,14 +12,22 @@ import dev.rensa.client.joint.Proposal;
 import dev.rensa.client.joint.Submission;
 import dev.rensa.client.receipt.ProvenPayment;
 import dev.rensa.client.receipt.ReceiptVerifier;
+import dev.rensa.protocol.verdict.RejectionReason;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 
 /** Submits a proposal, and turns its outcome into sentences and an exit status. */
 record JointSubmission(Proposal proposal, List<String> restores, NodeSession session) {
 
     private static final int BREAKS_A_RULE = 422;
     private static final String REPEAT = " Submit it again, which is safe. Do not make a new proposal.";
+
+    /** The refusals that no later block can change. */
+    private static final Set<String> TOO_LATE = Set.of(
+            RejectionReason.DEADLINE_PASSED.code(),
+            RejectionReason.LAST_DAY_PASSED.code(),
+            RejectionReason.EXPIRED.code());
 
     void run(Duration patience) {
         Submission submission = submit(patience);
@@ -95,15 +103,21 @@ record JointSubmission(Proposal proposal, List<String> restores, NodeSession ses
      * the proposal is unpaid, if the node has caught up. After any other refusal, such as a proxy's, an earlier
      * submission may have been carried out.
      */
-    private static CommandFailure refused(NodeSession.Reached node, RefusalException refusal) {
+    private CommandFailure refused(NodeSession.Reached node, RefusalException refusal) {
         if (refusal.code().isEmpty() || refusal.status() >= 500) {
             return unanswered(node);
         }
         String reason = node.name() + " refuses: " + refusal.detail() + ".";
         return refusal.status() == BREAKS_A_RULE && isCaughtUp(node)
-                ? CommandFailure.refused(
-                        refusal.code(), reason + " The signatures stay valid: submit the proposal later, or cancel it.")
+                ? CommandFailure.refused(refusal.code(), reason + advice(refusal.code()))
                 : open(refusal.code(), reason + " This does not show that the proposal is unpaid." + REPEAT);
+    }
+
+    private String advice(String code) {
+        return TOO_LATE.contains(code)
+                ? " It can never be carried out. Make a new proposal with --nonce " + proposal.nonce()
+                        + ", or cancel it."
+                : " The signatures stay valid: submit the proposal later, or cancel it.";
     }
 
     private static boolean isCaughtUp(NodeSession.Reached node) {

@@ -1,5 +1,6 @@
 package dev.rensa.cli.command;
 
+import dev.rensa.cli.session.ArgumentTypes;
 import dev.rensa.cli.session.NodeSession;
 import dev.rensa.cli.terminal.CommandFailure;
 import dev.rensa.cli.terminal.Terminal;
@@ -37,7 +38,7 @@ public final class Proposing {
 
     @Option(names = "--fee", paramLabel = "COINS", description = "the fee (default: the least)")
     @Nullable
-    BigDecimal fee;
+    String fee;
 
     @Mixin
     NodeSession session;
@@ -115,10 +116,12 @@ public final class Proposing {
 
     private Proposal write(JointAccount payer, Function<ProposalOrder, Proposal> content) {
         Terminal terminal = session.terminal();
+        Coins chosenFee =
+                fee == null ? null : fee.matches("0+(\\.0+)?") ? Coins.ZERO : Coins.of(ArgumentTypes.amount(fee));
         Proposal proposal = session.reach().getFirst().withJointLedger(ledger -> {
             ProposalOrder order = ledger.propose(payer);
             order = nonce == null ? order : order.nonce(nonce);
-            return content.apply(fee == null ? order : order.fee(Coins.of(fee)));
+            return content.apply(chosenFee == null ? order : order.fee(chosenFee));
         });
         AccountFile.create(out, proposal.toJson());
         AccountFile.show(proposal, terminal);

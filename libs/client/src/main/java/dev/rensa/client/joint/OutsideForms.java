@@ -36,17 +36,31 @@ final class OutsideForms {
             Pattern.compile("(?:|04(?:41|21)|30..301006072a8648ce3d020106052b8104000a03..00)"
                     + "(?:(0[23])(\\p{XDigit}{64})|04(\\p{XDigit}{64})(\\p{XDigit}{64}))");
 
+    /** The start of a SubjectPublicKeyInfo of any algorithm. */
+    private static final Pattern ANY_KEY = Pattern.compile("30(?:..|81..|82....)30..06.*");
+
+    /** Also the no-break spaces and invisible characters that e-mails and web pages add. */
+    static final Pattern SPACE = Pattern.compile("[\\s\\p{Z}\\p{Cf}]+");
+
     private OutsideForms() {}
 
     /** The compressed key, in hexadecimal digits. */
     static String key(byte[] input) {
-        return readings(input, KEY_FIELDS)
+        List<String> keys = readings(input, KEY_FIELDS)
+                .filter(POINT.asMatchPredicate().or(ANY_KEY.asMatchPredicate()))
+                .toList();
+        if (keys.isEmpty()) {
+            throw new JointException(
+                    "invalid-key",
+                    "This has no readable public key. Give PEM, DER, an EC point, or the JSON of a key service.");
+        }
+        return keys.stream()
                 .flatMap(reading -> compress(reading).stream())
                 .findFirst()
                 .orElseThrow(() -> new JointException(
                         "invalid-key",
-                        "This is no public key of the curve secp256k1. Give PEM, DER, an EC point, or the JSON of a key"
-                                + " service. Keys of other curves, such as P-256, cannot sign here."));
+                        "This is no public key of the curve secp256k1. Keys of other curves, such as P-256, cannot"
+                                + " sign here."));
     }
 
     private static Optional<String> compress(String reading) {
@@ -66,7 +80,9 @@ final class OutsideForms {
     /** Each {@code r ‖ s} that the input can mean, with the lower s. */
     static List<String> signatures(byte[] input) {
         List<String> found = new ArrayList<>();
-        readings(input, SIGNATURE_FIELDS).forEach(reading -> {
+        // The text output of a key service has the signature between other words.
+        Stream<String> words = SPACE.splitAsStream(textOf(input)).flatMap(OutsideForms::ofText);
+        Stream.concat(readings(input, SIGNATURE_FIELDS), words).distinct().forEach(reading -> {
             ofDer(reading).ifPresent(found::add);
             // Some devices drop the leading zeros of r or s, so the border between them is unknown.
             if (reading.length() >= 2 * DIGITS - 8) {
@@ -100,13 +116,16 @@ final class OutsideForms {
 
     /** The bytes that the input can stand for, in hexadecimal digits. */
     private static Stream<String> readings(byte[] input, List<String> fields) {
-        // Windows PowerShell writes UTF-16.
-        boolean isWide = input.length > 1 && input[0] == (byte) 0xff && input[1] == (byte) 0xfe;
-        String text =
-                new String(input, isWide ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8).replace("\uFEFF", "");
+        String text = textOf(input);
         return Stream.concat(
                 Stream.of(HEX.formatHex(input)),
                 Stream.concat(Stream.of(text), ofJson(text, fields)).flatMap(OutsideForms::ofText));
+    }
+
+    /** Windows PowerShell writes UTF-16. */
+    private static String textOf(byte[] input) {
+        boolean isWide = input.length > 1 && input[0] == (byte) 0xff && input[1] == (byte) 0xfe;
+        return new String(input, isWide ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8).replace("\uFEFF", "");
     }
 
     private static Stream<String> ofJson(String text, List<String> fields) {
@@ -126,7 +145,8 @@ final class OutsideForms {
 
     private static Stream<String> ofText(String text) {
         Matcher pem = PEM.matcher(text);
-        String plain = (pem.find() ? pem.group(1) : text).replaceAll("[\\s\"]", "");
+        String plain =
+                SPACE.matcher(pem.find() ? pem.group(1) : text).replaceAll("").replace("\"", "");
         String digits = plain.replaceFirst("^0x", "").replace(":", "");
         boolean isHex = digits.length() % 2 == 0 && digits.chars().allMatch(HexFormat::isHexDigit);
         return Stream.concat(

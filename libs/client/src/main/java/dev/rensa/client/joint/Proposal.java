@@ -5,11 +5,14 @@ import dev.rensa.client.error.JointException;
 import dev.rensa.client.json.JsonObject;
 import dev.rensa.client.receipt.ProvenNetwork;
 import dev.rensa.client.receipt.SignerCurve;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * An unsigned transaction of a joint account, with the signatures so far. Its JSON is the file that signers pass on.
@@ -63,7 +66,8 @@ public final class Proposal {
      */
     public static Proposal parse(JointAccount account, String json) {
         try {
-            JsonObject file = JsonObject.parse(json);
+            // No text of a proposal has a space, so the line breaks of an e-mail can be removed.
+            JsonObject file = JsonObject.parse(OutsideForms.SPACE.matcher(json).replaceAll(""));
             if (!file.names().equals(FIELDS) || file.number("jointProposal") != 1) {
                 throw new IllegalArgumentException("it has other fields than a proposal");
             }
@@ -81,7 +85,8 @@ public final class Proposal {
             return bare.with(bare.verified(file.object("signatures")));
         } catch (IllegalArgumentException e) {
             throw new JointException(
-                    "invalid-proposal", "This is no usable proposal: " + e.getMessage() + ". Ask for the file again.");
+                    "invalid-proposal",
+                    "This is no usable proposal: " + e.getMessage() + ". Ask for the file again, as an attachment.");
         }
     }
 
@@ -140,6 +145,20 @@ public final class Proposal {
         return content.number("nonce");
     }
 
+    /** The ledger time after which it can never be carried out. Most proposals have none, but a hold or a take has. */
+    public Optional<Instant> deadline() {
+        Stream<Long> ofHolds = content.list("operations", operation -> operation).stream()
+                .filter(operation ->
+                        operation.has("hold") && !operation.text("kind").equals("release"))
+                .map(operation -> operation.object("hold").number("deadlineMillis"));
+        return Stream.concat(
+                        ofHolds,
+                        Stream.of(content.findNumber("validUntilMillis").orElse(0)))
+                .filter(millis -> millis != 0)
+                .min(Long::compare)
+                .map(Instant::ofEpochMilli);
+    }
+
     /** The 32 bytes to sign with ECDSA. They are a hash already, so the signer must not hash them again. */
     public byte[] digest() {
         return HexFormat.of().parseHex(digestDigits());
@@ -161,10 +180,17 @@ public final class Proposal {
      * A copy with a signature of {@link #digest}, whose signer it finds by itself.
      *
      * @param signature DER or {@code r ‖ s}, with either s; as bytes, hex, base64, or the JSON of AWS, Google or Azure
-     * @throws JointException if no key of the policy has made it for this proposal
+     * @throws JointException if it is unreadable, or if no key of the policy has made it for this proposal
      */
     public Proposal withSignature(byte[] signature) {
-        for (String candidate : OutsideForms.signatures(signature)) {
+        List<String> candidates = OutsideForms.signatures(signature);
+        if (candidates.isEmpty()) {
+            throw new JointException(
+                    "unreadable-signature",
+                    "This has no readable signature. Give DER or the raw signature, as bytes, hexadecimal digits, base64"
+                            + " or the JSON of a key service.");
+        }
+        for (String candidate : candidates) {
             for (Signer signer : account.policy().signers()) {
                 if (SignerCurve.verify(signer.key(), digestDigits(), candidate)) {
                     return with(Map.of(signer.key(), candidate));

@@ -55,6 +55,10 @@ public final class ProposalOrder {
         }
         JsonObject state = state();
         Coins paid = feeOf(minimumFee());
+        if (amount.mon() > Long.MAX_VALUE - paid.mon()) {
+            throw new IllegalArgumentException(
+                    "amount and fee together may be at most " + Coins.ofMon(Long.MAX_VALUE) + " coins");
+        }
         BodyWriter body = begin(COINS_VERSION, state)
                 .address(recipient)
                 .u64(amount.mon())

@@ -86,6 +86,7 @@ class OutsideFormsTest {
                 der, raw, Arrays.concatenate(BigIntegers.asUnsignedByteArray(r), BigIntegers.asUnsignedByteArray(s)));
         forms.add(json("{'KeyId':'arn','Signature':'%s','SigningAlgorithm':'ECDSA_SHA_256'}", base64(der)));
         forms.add(json("{'signature':'%s','signatureCrc32c':'1'}", base64(der)));
+        forms.add(json("key/1\t%s\tECDSA_SHA_256\n", base64(der)));
         forms.add(json(
                 "{'kid':'k','value':'%s'}",
                 Base64.getUrlEncoder().withoutPadding().encodeToString(raw)));
@@ -116,9 +117,12 @@ class OutsideFormsTest {
         whole[64]++;
         byte[] otherCurve =
                 KeyPairGenerator.getInstance("EC").generateKeyPair().getPublic().getEncoded();
-        for (byte[] wrong : List.of(whole, otherCurve, new byte[0], HEX.parseHex("02" + "0".repeat(64)))) {
-            assertThatThrownBy(() -> Signer.of("s0", wrong)).isInstanceOf(JointException.class);
+        for (byte[] wrong : List.of(whole, otherCurve, HEX.parseHex("02" + "0".repeat(64)))) {
+            assertThatThrownBy(() -> Signer.of("s0", wrong))
+                    .isInstanceOf(JointException.class)
+                    .hasMessageContaining("curve");
         }
+        assertThatThrownBy(() -> Signer.of("s0", new byte[0])).hasMessageContaining("no readable public key");
     }
 
     private static List<byte[]> encodings(byte[]... values) {
@@ -127,6 +131,7 @@ class OutsideFormsTest {
             forms.add(value);
             forms.add(json("%s\n", HEX.withUpperCase().formatHex(value)));
             forms.add(json("%s\r\n", base64(value)));
+            forms.add(json("\u200B%s\u00A0\r\n", base64(value)));
             forms.add(("\uFEFF0x" + HEX.formatHex(value)).getBytes(StandardCharsets.UTF_16LE));
         }
         return forms;

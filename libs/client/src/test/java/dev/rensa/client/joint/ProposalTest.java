@@ -223,6 +223,14 @@ class ProposalTest {
     }
 
     @Test
+    void shouldReadAProposalWhoseLinesAnEmailHasBroken() {
+        String file = signed(payment, 0).toJson();
+
+        assertThat(Proposal.parse(account, file.replaceAll(".{76}", "$0\r\n")).toJson())
+                .isEqualTo(file);
+    }
+
+    @Test
     void shouldRefuseAProposalOfANetworkWithTheSameNameOrOfAnotherAccount() {
         JointAccount twin = JointAccount.create(
                 account.genesis().with("timestampMillis", 1L).toJson(), Treasury.POLICY);
