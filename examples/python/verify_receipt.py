@@ -297,7 +297,7 @@ def check_signers(reader: Reader, sender: bytes, digest: bytes) -> List[str]:
     check(bits >> count == 0 and len(signers) == required, "the transaction has not exactly the required signers")
     check(all(is_signed_by_ecdsa(key, digest, reader.take(64)) for key in signers), "a signer's signature is invalid")
     return [f"joint account, {required} of {count} must sign"] + [
-        f"signer {key.hex()} {'signed' if key in signers else 'did not sign'}" for key in keys]
+        f"signer {key.hex()} {'signed' if key in signers else 'not recorded'}" for key in keys]
 
 
 def check_transaction(data: bytes, version: int, network: Network, rules: int) -> Tuple[bytes, List[str]]:

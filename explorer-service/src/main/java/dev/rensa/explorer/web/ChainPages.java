@@ -110,7 +110,7 @@ public class ChainPages {
         Reader reader = Reader.of(request);
         try {
             SearchInfo found = find(query);
-            if (found.results().size() == 1) {
+            if (found.results().size() == 1 && !found.onlySimilar()) {
                 return PageRenderer.lead(found.results().getFirst().path()).build();
             }
             return desk.page(request, "", _ -> Pages.search(found, reader.ages()));

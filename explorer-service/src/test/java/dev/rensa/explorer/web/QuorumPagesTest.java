@@ -172,8 +172,8 @@ class QuorumPagesTest {
                         "Joint account Signatures required: 2 / 3",
                         "Signed " + alice,
                         "Signed " + bob,
-                        "Did not sign " + carol);
-        assertThat(words(path, "ja")).contains("共同アカウント", "署名あり " + alice, "署名なし " + carol);
+                        "No signature recorded " + carol);
+        assertThat(words(path, "ja")).contains("共同アカウント", "署名あり " + alice, "署名の記録なし " + carol);
         assertThat(words("/tx/" + VotingNetwork.PAYMENT.id(), "en")).doesNotContain("Joint account");
         JsonPath shown = get("/api" + path).jsonPath();
         assertThat(shown.getInt("joint.required")).isEqualTo(2);
@@ -288,6 +288,22 @@ class QuorumPagesTest {
                 .then()
                 .body("results.id", contains(PAYMENT.id().toHex()));
         given().queryParam("q", "order 47").get("/api/search").then().body("results.label", contains("order 4711"));
+    }
+
+    @Test
+    void shouldNotOpenThePaymentOfALongerOrderNumber() {
+        get("/api/search?q={q}", "order 471")
+                .then()
+                .body("onlySimilar", is(true))
+                .body("more", is(false));
+        get("/api/search?q={q}", "order 4711").then().body("onlySimilar", is(false));
+
+        given().redirects()
+                .follow(false)
+                .get("/search?q={q}", "order 471")
+                .then()
+                .statusCode(200)
+                .body(containsString("No payment has exactly this memo"), containsString("order 4711"));
     }
 
     @Test

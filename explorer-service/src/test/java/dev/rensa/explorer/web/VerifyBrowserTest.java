@@ -189,7 +189,7 @@ class VerifyBrowserTest extends BrowserStories {
         assertThat(page.locator("#statements dd")).containsText(new String[] {"500 POINT", "200 POINT"});
         choose(page, "#receipt", Files.readString(folder.resolve("payment.json")));
         assertThat(field(page, "policy")).hasText("2 / 3");
-        assertThat(page.locator("#signers .chip")).hasText(new String[] {"Signed", "Did not sign", "Signed"});
+        assertThat(page.locator("#signers .chip")).hasText(new String[] {"Signed", "No signature recorded", "Signed"});
         Browser.picture(page, "verify-joint", true);
         Browser.mustBeOpenToAll(page);
 

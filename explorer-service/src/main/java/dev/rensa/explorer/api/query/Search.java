@@ -34,6 +34,9 @@ public class Search {
     /** Matches of one search; a prefix that finds more is too short to mean one of them. */
     private static final int MAX_RESULTS = 20;
 
+    /** One more shows that the results are incomplete. */
+    private static final int MAX_READ = MAX_RESULTS + 1;
+
     /** Longest query: an address has 90 characters at most, and people paste blanks around it. */
     static final int MAX_QUERY_CHARACTERS = 200;
 
@@ -103,14 +106,19 @@ public class Search {
         }
         String prefix = chain.cursor().genesis().addressPrefix();
         SearchTerm term = SearchTerm.of(query);
-        List<Match> matches = matches(query, term, prefix);
+        List<Match> exact = matches(query, term, prefix);
+        List<Match> matches = (exact.isEmpty() ? ledger.byMemoPrefix(query, MAX_READ) : exact.stream())
+                .distinct()
+                .toList();
         // One character may be missing from an address that was meant to be complete.
         boolean mistyped = matches.isEmpty()
                 && term.head().startsWith(prefix + "1")
                 && term.head().length() >= prefix.length() + ADDRESS_CHARACTERS - 1;
         return new SearchInfo(
                 query,
-                matches.stream().distinct().limit(MAX_RESULTS).toList(),
+                matches.stream().limit(MAX_RESULTS).toList(),
+                exact.isEmpty() && !matches.isEmpty(),
+                matches.size() > MAX_RESULTS,
                 mistyped ? addressFault(term, prefix).orElse(null) : null);
     }
 
@@ -119,7 +127,7 @@ public class Search {
         term.height()
                 .flatMap(queries::blockAt)
                 .ifPresent(block -> matches.add(block(block.hash().toHex(), block.height())));
-        ledger.bySymbol(term, MAX_RESULTS).forEach(matches::add);
+        ledger.bySymbol(term, MAX_READ).forEach(matches::add);
         Map<String, String> named = names.now();
         Optional<String> fault = addressFault(term, prefix);
         (fault.isEmpty() ? Stream.of(term.head()) : addresses(term, prefix, named.keySet()))
@@ -137,14 +145,11 @@ public class Search {
                 matches.add(account(address, name));
             }
         });
-        ledger.byMemo(query, MAX_RESULTS).forEach(matches::add);
+        ledger.byMemo(query, MAX_READ).forEach(matches::add);
         ledger.byName(term).forEach(matches::add);
         // Pending transactions come from a node, for which a found hash or address need not wait.
         if (matches.isEmpty() || (fault.isPresent() && term.head().length() != HASH_DIGITS)) {
             LedgerSearch.byMemo(query, nodes.pendingTransactionsOrEmpty()).forEach(matches::add);
-        }
-        if (matches.isEmpty()) {
-            ledger.byMemoPrefix(query, MAX_RESULTS).forEach(matches::add);
         }
         return matches;
     }
@@ -198,7 +203,7 @@ public class Search {
     }
 
     private static int candidates(SearchTerm term) {
-        return term.tail().isEmpty() ? MAX_RESULTS : MAX_CANDIDATES;
+        return term.tail().isEmpty() ? MAX_READ : MAX_CANDIDATES;
     }
 
     private Stream<NodeRef> knownNodes() {

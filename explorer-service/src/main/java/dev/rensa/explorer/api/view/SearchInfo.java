@@ -4,10 +4,19 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What a search found. */
+/**
+ * What a search found.
+ *
+ * @param onlySimilar whether nothing matches, and the results are memos that only begin with the query
+ * @param more whether further results are left out
+ */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record SearchInfo(
-        String query, List<Match> results, @Nullable String addressProblem) {
+        String query,
+        List<Match> results,
+        boolean onlySimilar,
+        boolean more,
+        @Nullable String addressProblem) {
 
     /** One match. */
     public record Match(String kind, String id, String label, String path) {}

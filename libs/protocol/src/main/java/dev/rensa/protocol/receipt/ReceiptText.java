@@ -129,7 +129,7 @@ public record ReceiptText(Receipt receipt, Genesis genesis) {
             lines.add(row(
                     "  policy", "joint account, " + joint.policy().required() + " of " + keys.size() + " must sign"));
             for (SignerKey key : keys) {
-                lines.add(row("  signer", key + (joint.signers().contains(key) ? " signed" : " did not sign")));
+                lines.add(row("  signer", key + (joint.signers().contains(key) ? " signed" : " not recorded")));
             }
         });
     }

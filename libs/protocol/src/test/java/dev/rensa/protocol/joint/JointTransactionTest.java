@@ -85,7 +85,7 @@ class JointTransactionTest {
                     .contains(
                             "policy     joint account, 2 of 3 must sign",
                             "signer     " + keys.get(0) + " signed",
-                            "signer     " + keys.get(name.equals("payment") ? 1 : 2) + " did not sign");
+                            "signer     " + keys.get(name.equals("payment") ? 1 : 2) + " not recorded");
         }
     }
 

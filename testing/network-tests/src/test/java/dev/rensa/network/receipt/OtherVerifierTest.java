@@ -125,7 +125,7 @@ class OtherVerifierTest {
                 .contains(
                         "joint account, 2 of 3 must sign",
                         "0ad40599 signed",
-                        "5eff73f7 did not sign",
+                        "5eff73f7 not recorded",
                         "closing 200 POINT");
     }
 
