@@ -25,6 +25,7 @@ public record TableFault(Kind kind, String message, List<String> values) {
         FRACTION_OF_UNIT,
         TOO_MANY_DECIMALS,
         UNIT,
+        NO_UNIT,
         FEE_OF_ASSET,
         WRONG_DAY,
         AMBIGUOUS_DAY,

@@ -59,7 +59,23 @@ public record WrittenAmount(String number, boolean inCoins) {
         if (!whole.matches()) {
             throw fraction(cell, form);
         }
-        return new WrittenAmount(whole.group(1), false).payable(cell, form);
+        WrittenAmount amount = new WrittenAmount(whole.group(1), false).payable(cell, form);
+        // For programs, `amount` always counts the smallest unit. A person who writes 5 there usually means 5 coins.
+        if (unit.isEmpty()
+                && column.name().equals(Columns.AMOUNT)
+                && form.decimals() > 0
+                && form.sender() != TableForm.Sender.PROGRAM) {
+            throw withoutUnit(cell, form);
+        }
+        return amount;
+    }
+
+    private static SheetException withoutUnit(String cell, TableForm form) {
+        String advice = form.kind() == TableKind.COINS
+                ? "coins or mon: name the column `coins` or `amount (mon)`"
+                : form.symbol()
+                        + " or its smallest unit: name the column `quantity`, and convert numbers that count the smallest unit";
+        return Kind.NO_UNIT.refusal("`" + cell + "` can count " + advice, cell);
     }
 
     private WrittenAmount payable(String cell, TableForm form) {

@@ -146,6 +146,9 @@ class HoldsApiTest {
         codes.forEach((fields, code) -> assertThat(request(fields).extract().<String>path("code"))
                 .as(fields)
                 .isEqualTo(code));
+        assertThat(detailOf("'coins':'1','seconds':1.5")).contains("`seconds`").doesNotContain("mon");
+        assertThat(detailOf("'coins':'1','seconds':60,'memo':'" + "x".repeat(300) + "'"))
+                .endsWith("is 64");
 
         refused(
                 post(cafe, "", "k", "'recipient':'" + address(cafe) + "','coins':'1','seconds':60"),
@@ -197,6 +200,10 @@ class HoldsApiTest {
 
     private ValidatableResponse request(String fields) {
         return post(cafe, "", UUID.randomUUID().toString(), "'recipient':'" + address(hotel) + "'," + fields);
+    }
+
+    private String detailOf(String fields) {
+        return request(fields).extract().path("detail");
     }
 
     private static List<String> transfersOf(String wallet) {

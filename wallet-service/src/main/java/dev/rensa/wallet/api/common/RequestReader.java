@@ -118,8 +118,7 @@ public final class RequestReader {
         if (!node.isIntegralNumber()) {
             throw new ProblemException(
                     RejectionReason.AMOUNT_OUT_OF_RANGE,
-                    "the field `" + field + "` must be an integer, without a fraction or an exponent: a mon cannot be"
-                            + " divided");
+                    "the field `" + field + "` must be an integer, without a fraction or an exponent");
         }
         if (!node.canConvertToLong()) {
             throw new ProblemException(

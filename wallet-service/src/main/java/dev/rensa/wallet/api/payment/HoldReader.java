@@ -21,6 +21,7 @@ import dev.rensa.wallet.node.Nodes;
 import dev.rensa.wallet.problem.WalletProblem;
 import jakarta.inject.Singleton;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -46,8 +47,12 @@ final class HoldReader {
                 body.recipient(), "recipient", nodes.requireNetwork().addressPrefix());
         Leg held = leg(body.asset(), new Size(body.amount(), body.coins(), body.quantity()), body.lastDay());
         Leg price = body.price() == null ? Leg.NONE : price(body.price());
-        return wellFormed(() -> new HoldOperation.Place(new HoldTerms(
-                payer, payee, held, price, deadline(body), Placeholders.NO_SALT, RequestReader.memo(body.memo()))));
+        String memo = Objects.requireNonNullElse(body.memo(), "");
+        // The terms are checked first, because a hold's memo is shorter than a payment's.
+        HoldOperation place = wellFormed(() -> new HoldOperation.Place(
+                new HoldTerms(payer, payee, held, price, deadline(body), Placeholders.NO_SALT, memo)));
+        var _ = RequestReader.memo(memo);
+        return place;
     }
 
     HoldOperation take(HoldTerms terms, HoldBodies.NewTake body) {
