@@ -109,6 +109,10 @@ async function cancel(request) {
 async function endUnknown({ soldAt = 0 }, failure) {
   try {
     const { lostUntilMillis } = await get("/tills/current");
+    if (lostUntilMillis === undefined && failure.outcome !== "unpaid") {
+      // The sale may still wait in a node's mempool.
+      return { state: "cancelling" };
+    }
     const mayBeLost = lostUntilMillis !== undefined && soldAt < lostUntilMillis + SKEW_MILLIS;
     return mayBeLost ? { state: "refused", failure } : { state: "cancelled" };
   } catch {

@@ -1,13 +1,14 @@
 // Payments that need a second person's approval.
 import { identityOf, nameOfActor } from "./actor.js";
 import { explain, get, post, query } from "./api.js";
-import { asRequested, fillOperations, sizesOf, summaryOf } from "./asset/operations.js";
-import { announce, ask, copy, fillList, once, say, setText, setTime } from "./dom.js";
+import { asRequested, fillOperations, showSummary, sizesOf, summaryOf } from "./asset/operations.js";
+import { announce, ask, copy, fillList, once, say, setOptional, setText, setTime } from "./dom.js";
 import { fillAddress } from "./facts.js";
 import { holdTitleOf } from "./hold/operations.js";
 import { requested, sentence, show, showAll } from "./money.js";
-import { getNamed, nameOf, titlesOf } from "./names.js";
+import { learnNames, nameOf, showParty, titlesOf } from "./names.js";
 import { everything, status, symbol } from "./network.js";
+import { showState } from "./states.js";
 
 /** The question before each decision on a payment and on a hold, and the message after it. */
 const DECISIONS = {
@@ -16,27 +17,72 @@ const DECISIONS = {
   withdraw: ["withdrawAsk", "withdrawAsk", "withdrawn"],
 };
 
+/** The wallet's limit for the age of an open request. */
+const MAX_AGE_MILLIS = 7 * 86_400_000;
+const MAX_ENDED = 20;
+
+/** The requests that can still be paid: those that wait, and those that were approved but could not be sent. */
 export async function loadWaiting() {
   const waiting = [];
   let page = {};
   do {
-    page = await get(`/approvals${query({ state: "awaiting-approval", asset: everything(), before: page.next })}`);
+    page = await get(`/approvals${query({ asset: everything(), before: page.next })}`);
     waiting.push(...page.approvals);
   } while (page.next);
   return waiting;
+}
+
+/** The newest requests that were refused or withdrawn, or that have expired. */
+async function loadEnded(open) {
+  const load = async (state) => (await get(`/approvals${query({ state, asset: everything() })}`)).approvals;
+  const [refused, ...others] = await Promise.all(["refused", "awaiting-approval", "approved"].map(load));
+  const expired = others
+    .flat()
+    .filter(({ transferId }) => !transferId)
+    .filter(({ id, createdAtMillis }) => Date.now() - createdAtMillis > MAX_AGE_MILLIS && !open.some((other) => other.id === id))
+    .map((approval) => ({ ...approval, state: "expired" }));
+  return [...refused, ...expired].sort((a, b) => b.createdAtMillis - a.createdAtMillis).slice(0, MAX_ENDED);
+}
+
+/** Shows requests as the rows of a list. */
+export function fillRequests(list, approvals) {
+  fillList(list, approvals, (approval) => approval.id, () => copy("item-transfer"), (item, approval) => {
+    if (approval.operations) {
+      showSummary(item, asRequested(approval.operations));
+    } else {
+      showParty(item.to, approval.transfer.recipient, "toWhom");
+      show(item.amount, requested(approval.transfer), symbol());
+    }
+    if (approval.state === "refused") {
+      const isWithdrawn = identityOf(approval.decidedBy) === identityOf(approval.requestedBy);
+      setText(item.state, say(isWithdrawn ? "stateWithdrawnBy" : "stateRefusedBy", nameOfActor(approval.decidedBy)));
+      item.state.className = "chip bad";
+    } else {
+      showState(item.state, { state: approval.state });
+    }
+    if (["awaiting-approval", "approved"].includes(approval.state)) {
+      item.link.href = "#/approvals";
+    }
+    setTime(item.time, approval.createdAtMillis);
+    setOptional(item.memo, [approval.transfer.memo, approval.restored && say("requestRestored")].filter(Boolean).join(" · "));
+  });
 }
 
 export async function approvalsView() {
   const parts = copy("view-approvals");
   const titleOf = titlesOf();
   const refresh = async () => {
-    const { approvals } = await getNamed(`/approvals${query({ asset: everything() })}`);
+    const approvals = await loadWaiting();
+    const ended = await loadEnded(approvals);
+    await learnNames([approvals, ended]);
     for (const approval of approvals) {
       approval.wallet = await titleOf(approval.walletId);
     }
     parts.empty.hidden = approvals.length > 0;
     const make = (approval) => makeItem(approval, parts, refresh);
     fillList(parts.list, approvals, (approval) => approval.id, make, fillItem);
+    parts.endedSection.hidden = ended.length === 0;
+    fillRequests(parts.ended, ended);
   };
   await refresh();
   return { root: parts.root, refresh, poll: refresh };
@@ -68,10 +114,9 @@ function fillItem(item, approval) {
   setText(item.by, own ? say("you") : nameOfActor(approval.requestedBy));
   item.by.title = approval.requestedBy;
   setTime(item.time, approval.createdAtMillis);
-  const approved = approval.state === "approved";
-  item.stuck.hidden = !approved;
+  item.stuck.hidden = approval.state !== "approved";
   item.approve.hidden = own;
-  item.refuse.hidden = approved || own;
+  item.refuse.hidden = own;
   item.withdraw.hidden = !own;
   item.own.hidden = !own;
   item.restored.hidden = !approval.restored;

@@ -5,6 +5,7 @@ import { announce, ask, copy, copyText, fillList, say, setOptional, setText, tim
 import { clicks, submits } from "./forms.js";
 import { labelOf } from "./names.js";
 import { addressOf } from "./place.js";
+import { showUntilDone } from "./secret.js";
 
 export async function cardsView(id) {
   const path = `/wallets/${encodeURIComponent(id)}`;
@@ -58,7 +59,13 @@ export function customerView() {
   const parts = copy("view-customer");
   // A retry after a failed card must not create a second wallet.
   let wallet = null;
-  parts.form.addEventListener("input", () => (wallet = null));
+  // The same holds after a lost answer, so the made-up reference stays until the form changes.
+  let madeUp = null;
+  const forget = () => {
+    wallet = null;
+    madeUp = null;
+  };
+  parts.form.addEventListener("input", forget);
   submits(parts.form, parts.error, async () => {
     const label = parts.label.value.trim();
     if (!label) {
@@ -68,7 +75,8 @@ export function customerView() {
     if (parts.lost.checked && !given) {
       throw new Error(say("customerNumberMissing"));
     }
-    wallet ??= await post("/wallets?customer=true", { label, reference: given || newReference() });
+    madeUp ??= newReference();
+    wallet ??= await post("/wallets?customer=true", { label, reference: given || madeUp });
     // The API answers a known reference with its wallet. A mistyped number must not open another customer's points.
     if (wallet.label !== label) {
       throw new Error(say("referenceTaken", wallet.label));
@@ -81,7 +89,7 @@ export function customerView() {
       throw new Error(say("customerWithoutCard"));
     }
     await showCard(await post(parts.lost.checked ? `${cards}/lost` : cards), `${label} (${wallet.reference})`);
-    wallet = null;
+    forget();
     parts.form.reset();
   });
   return { root: parts.root };
@@ -115,9 +123,5 @@ function showCard({ code, link, publicLink, qr }, label) {
   parts.open.href = address;
   parts.copy.addEventListener("click", () => copyText(address));
   parts.print.addEventListener("click", () => print());
-  parts.root.addEventListener("cancel", (event) => event.preventDefault());
-  parts.done.addEventListener("click", () => parts.root.close());
-  document.body.append(parts.root);
-  parts.root.showModal();
-  return new Promise((resolve) => parts.root.addEventListener("close", resolve)).then(() => parts.root.remove());
+  return showUntilDone(parts);
 }

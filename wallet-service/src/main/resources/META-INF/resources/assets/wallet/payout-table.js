@@ -20,6 +20,7 @@ const WORDS = {
   FRACTION_OF_UNIT: "payoutDecimals",
   TOO_MANY_DECIMALS: "payoutTooManyDecimals",
   UNIT: "payoutUnit",
+  NO_UNIT: "payoutNoUnit",
   FEE_OF_ASSET: "payoutAssetFee",
   WRONG_DAY: "payoutDayWrong",
   AMBIGUOUS_DAY: "payoutDayEither",
@@ -32,6 +33,7 @@ const ASSET_WORDS = {
   CELLS: "payoutAssetCells",
   FRACTION_OF_UNIT: "payoutAssetFraction",
   UNIT: "payoutAssetUnit",
+  NO_UNIT: "payoutAssetNoUnit",
 };
 
 /**

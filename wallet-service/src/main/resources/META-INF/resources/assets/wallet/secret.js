@@ -7,15 +7,18 @@ export function showSecret(secret, help, kept) {
   parts.help.textContent = help;
   setOptional(parts.kept, kept);
   parts.secret.textContent = secret;
-  document.body.append(parts.root);
-  parts.root.addEventListener("cancel", (event) => event.preventDefault());
   parts.copy.addEventListener("click", () => copyText(secret));
-  return new Promise((resolve) => {
-    parts.done.addEventListener("click", () => parts.root.close());
-    parts.root.addEventListener("close", () => {
-      parts.root.remove();
-      resolve();
-    });
-    parts.root.showModal();
-  });
+  return showUntilDone(parts);
+}
+
+/** Shows a dialog that only its button `done` closes. */
+export async function showUntilDone({ root, done }) {
+  root.addEventListener("cancel", (event) => event.preventDefault());
+  // Browsers let a second Escape close any dialog.
+  root.addEventListener("close", () => root.isConnected && root.showModal());
+  document.body.append(root);
+  root.showModal();
+  await new Promise((resolve) => done.addEventListener("click", resolve));
+  root.close();
+  root.remove();
 }

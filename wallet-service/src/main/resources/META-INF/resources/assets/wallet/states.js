@@ -14,6 +14,7 @@ const NAMES = {
   expired: "stateExpired",
   dropped: "stateDropped",
   "awaiting-approval": "stateAwaiting",
+  approved: "stateApproved",
 };
 
 const COLOURS = { final: "good", failed: "bad", replaced: "bad", expired: "bad" };
@@ -33,8 +34,8 @@ export function showState(chip, transfer) {
     ? say("stateFormerChain")
     : transfer.state === "mined" && transfer.confirmations !== undefined
       ? depth(transfer)
-      : transfer.cancelling
-        ? say("stateCancelling")
+      : transfer.cancelling && !["final", "failed", "expired"].includes(transfer.state)
+        ? say(transfer.state === "replaced" ? "stateCancelled" : "stateCancelling")
         : stateName(transfer.state);
   if (chip.textContent !== text) {
     chip.textContent = text;

@@ -1,18 +1,16 @@
 // One wallet: balance, ways to pay and to be paid, and what came in and went out.
 import { get } from "./api.js";
-import { loadWaiting } from "./approvals.js";
+import { fillRequests, loadWaiting } from "./approvals.js";
 import { choicesOf, loadAssets, loadHoldingList } from "./asset/catalog.js";
 import { showHoldings } from "./asset/holdings.js";
-import { asRequested, showSummary } from "./asset/operations.js";
-import { copy, fillList, say, setOptional, setShort, setText, setTime } from "./dom.js";
+import { copy, fillList, say, setOptional, setShort, setText } from "./dom.js";
 import { linkToExplorer } from "./explorer.js";
 import { offerFaucet } from "./faucet.js";
 import { accountName } from "./forms.js";
 import { historyOf } from "./history.js";
-import { requested, sentence, show } from "./money.js";
-import { FAUCET, labelOf, learnNames, showParty } from "./names.js";
+import { sentence, show } from "./money.js";
+import { FAUCET, labelOf, learnNames } from "./names.js";
 import { hasHolds, status, symbol } from "./network.js";
-import { showState } from "./states.js";
 import { hasOnlyAssets, kindOf, showBalance } from "./wallets.js";
 
 const MAX_COUNTED_ACCOUNTS = 10;
@@ -97,16 +95,5 @@ async function showWaiting(parts, id) {
   const waiting = (await loadWaiting()).filter((approval) => approval.walletId === id);
   await learnNames(waiting);
   parts.waitingSection.hidden = waiting.length === 0;
-  fillList(parts.waiting, waiting, (approval) => approval.id, () => copy("item-transfer"), (item, approval) => {
-    item.link.href = "#/approvals";
-    if (approval.operations) {
-      showSummary(item, asRequested(approval.operations));
-    } else {
-      showParty(item.to, approval.transfer.recipient, "toWhom");
-      show(item.amount, requested(approval.transfer), symbol());
-    }
-    showState(item.state, { state: approval.state });
-    setTime(item.time, approval.createdAtMillis);
-    setOptional(item.memo, approval.transfer.memo);
-  });
+  fillRequests(parts.waiting, waiting);
 }

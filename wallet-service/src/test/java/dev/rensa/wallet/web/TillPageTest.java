@@ -102,6 +102,7 @@ class TillPageTest extends PageTestBase {
     private Line line = Line.OPEN;
     private WalletAnswer refusal = WalletAnswer.LOCKED;
     private long lostUntilMillis;
+    private int viewsOfTheTill;
     private Page office;
     private Page till;
     private String bakery;
@@ -413,17 +414,23 @@ class TillPageTest extends PageTestBase {
     }
 
     private void warnsOnlyOfASaleThatARestoreMayHaveLost() {
-        till.route(
-                "**/tills/current",
-                route -> route.fulfill(
-                        new Route.FulfillOptions().setBody("{\"lostUntilMillis\":" + lostUntilMillis + "}")));
+        till.route("**/tills/current", route -> {
+            viewsOfTheTill++;
+            String view = lostUntilMillis == 0 ? "{}" : "{\"lostUntilMillis\":" + lostUntilMillis + "}";
+            route.fulfill(new Route.FulfillOptions().setBody(view));
+        });
         lostUntilMillis = 1_800_005_000_000L;
         cancelUnknownSaleAndWaitUntil(8_000_000);
         assertThat(answer()).containsText("cannot tell whether this sale was paid");
         answer().locator("[data-part=next]").click();
 
-        lostUntilMillis = 1_790_000_000_000L;
+        // Without a loss, only the wallet's `unpaid` ends the sale. A second question shows that the page goes on.
+        lostUntilMillis = 0;
+        viewsOfTheTill = 0;
         cancelUnknownSaleAndWaitUntil(12_000_000);
+        till.waitForCondition(() -> viewsOfTheTill > 0);
+        lostUntilMillis = 1_790_000_000_000L;
+        till.waitForCondition(() -> viewsOfTheTill > 1);
         assertThat(answer()).hasAttribute("data-state", "cancelled");
         till.unroute("**/tills/current");
         line = Line.OPEN;

@@ -1,6 +1,7 @@
 package dev.rensa.wallet.web;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
@@ -372,6 +373,12 @@ class WalletPageTest extends PageTestBase {
 
         assertThat(page.locator("h1 .chip")).hasText("being cancelled");
         assertThat(button(page, "Cancel payment")).isHidden();
+
+        await().until(() -> chain.waiting().stream().anyMatch(it -> it.fee().mon() > 100_000));
+        await().pollInSameThread().until(() -> {
+            chain.mine();
+            return page.locator("h1 .chip").textContent().equals("cancelled");
+        });
     }
 
     @Test
