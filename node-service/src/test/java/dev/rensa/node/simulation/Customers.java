@@ -19,6 +19,12 @@ final class Customers {
     /** At least one payment per block, so that no leader is ever idle. */
     private static final long PAUSE_MILLIS = QuorumRules.DEFAULT_SPACING_MILLIS;
 
+    /**
+     * A customer waits while it has this many open payments. The simulation's blocks are small, so distant validators under
+     * a flood carry fewer payments than are offered, and an unlimited backlog would outgrow every deadline.
+     */
+    private static final int MAX_OPEN = 50;
+
     /** All seeds of a genesis send the same payments, so each is signed once. */
     private static final Map<List<Object>, Transaction> SIGNED = new ConcurrentHashMap<>();
 
@@ -48,6 +54,9 @@ final class Customers {
         Customer customer = customers.get(turn++ % COUNT);
         if (customer.node().isUp()) {
             long nonce = customer.node().nextNonceOf(customer.key());
+            if (nonce - customer.node().chain().account(customer.key()).nextNonce() >= MAX_OPEN) {
+                return;
+            }
             if (nonce == customer.sentMillis().size()) {
                 customer.sentMillis().add(world.schedule().nowMillis());
             }
