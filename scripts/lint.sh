@@ -68,7 +68,7 @@ lint_shell() {
 lint_python() {
     local tools=$home/tools/python ruff=(--quiet --no-cache --config .ci/python/ruff.toml) status=0
     [ -n "$1" ] || return 0
-    lint_has_python || { say "Python is not checked, because Python 3.11 or later with venv is missing." && return; }
+    lint_has_python || { say "Python is not checked, because Python 3.15 or later with venv is missing." && return; }
     lint_install_python "$tools" || return
     [ -z "$2" ] || lint_run "$1" "$tools/bin/ruff" format "${ruff[@]}" || status=1
     lint_run "$1" "$tools/bin/ruff" check "${ruff[@]}" || status=1
@@ -80,7 +80,7 @@ lint_python() {
 }
 
 lint_has_python() {
-    python3 -c 'import ensurepip, sys; sys.exit(sys.version_info < (3, 11))' 2>/dev/null
+    python3 -c 'import ensurepip, sys; sys.exit(sys.version_info < (3, 15))' 2>/dev/null
 }
 
 lint_install_python() {

@@ -16,7 +16,6 @@ test_tools_install() {
     command -v shellcheck >/dev/null || missing="$missing shellcheck"
     command -v npm >/dev/null || missing="$missing nodejs npm"
     python3 -m pip --version >/dev/null 2>&1 || missing="$missing python3-pip"
-    lint_has_python || missing="$missing python3-venv"
     [ "$(uname -s)" != Linux ] || PATH=$PATH:/usr/sbin command -v ip >/dev/null || missing="$missing iproute2"
     [ "$(uname -s)" != Linux ] || command -v systemd-analyze >/dev/null || missing="$missing systemd"
     case ${what:-} in

@@ -105,7 +105,7 @@ test_checks() {
         shift
         command -v shellcheck >/dev/null || test_tools_offer shellcheck || fail "--strict needs ShellCheck."
         command -v npm >/dev/null || test_tools_offer nodejs npm || fail "--strict needs npm."
-        lint_has_python || { test_tools_offer python3-venv && lint_has_python; } || fail "--strict needs Python 3.11 or later with venv."
+        lint_has_python || fail "--strict needs Python 3.15 or later with venv."
     fi
     test_prepare
     test_checked

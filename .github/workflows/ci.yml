@@ -28,8 +28,14 @@ jobs:
           java-version: 25
       - uses: actions/setup-go@v6
         with:
-          go-version: stable
+          go-version-file: testing/benchmarks/cometbft-coins/go.mod
           cache: false
+      - uses: actions/setup-python@v6
+        with:
+          python-version-file: .python-version
+      - uses: actions/setup-node@v6
+        with:
+          node-version: 26
       # Some tests create network namespaces, or act as another user.
       - name: Run all checks as root, with a cluster of kind
         run: |

@@ -26,6 +26,12 @@ jobs:
             17
             27
             25
+      - uses: actions/setup-python@v6
+        with:
+          python-version-file: .python-version
+      - uses: actions/setup-node@v6
+        with:
+          node-version: 26
       # Some tests create network namespaces, or act as another user.
       - name: Run the long tests as root
         run: |

@@ -10,12 +10,12 @@
         <dependency>
             <groupId>com.fasterxml.jackson.datatype</groupId>
             <artifactId>jackson-datatype-jsr310</artifactId>
-            <version>2.21.9</version>
+            <version>2.23.1</version>
         </dependency>
         <dependency>
             <groupId>org.openapitools</groupId>
             <artifactId>jackson-databind-nullable</artifactId>
-            <version>0.2.8</version>
+            <version>0.2.13</version>
         </dependency>
         <dependency>
             <groupId>jakarta.annotation</groupId>
@@ -34,12 +34,12 @@
         <plugins>
             <plugin>
                 <artifactId>maven-dependency-plugin</artifactId>
-                <version>3.9.0</version>
+                <version>3.11.0</version>
                 <executions>
                     <execution>
                         <id>generator</id>
                         <configuration>
-                            <artifact>org.openapitools:openapi-generator-cli:7.27.0</artifact>
+                            <artifact>org.openapitools:openapi-generator-cli:7.29.0</artifact>
                             <outputDirectory>${project.basedir}</outputDirectory>
                             <stripVersion>true</stripVersion>
                         </configuration>

@@ -142,7 +142,7 @@ class OpenApiIT {
         }
         tools.npm("tsc", "--project", "tsconfig.json").orFail();
 
-        assertPaid(tools.nodeProgram("compiled/pay.js", arguments()).orFail());
+        assertPaid(tools.nodeProgram("pay.ts", arguments()).orFail());
     }
 
     @Test

@@ -73,7 +73,7 @@ class LintScriptsTest {
     @Test
     @Tag("long")
     void shouldCheckStyleFormatAndTypesOfPython() throws IOException {
-        assumeTrue(run("lint_has_python").succeeded(), "Python 3.11 with venv is missing");
+        assumeTrue(run("lint_has_python").succeeded(), "Python 3.15 with venv is missing");
 
         Outcome outcome = run("""
                 check() { printf "$2" >"$1" && lint_scripts >"$home/log" 2>&1 && echo "$1 passes" || echo "$1 fails"; rm "$1"; }

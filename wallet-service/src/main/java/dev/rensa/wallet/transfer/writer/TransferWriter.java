@@ -28,9 +28,8 @@ import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
@@ -468,8 +467,8 @@ public final class TransferWriter implements AutoCloseable {
         IdempotencyKeys keys = new IdempotencyKeys(store, network, requests);
         ForeignSpending.Stored foreign = current.admission().readForeign(requests);
         List<Transition> requested = new ArrayList<>();
-        Map<CompletableFuture<Acceptance>, Acceptance> answers = new HashMap<>();
-        Map<CompletableFuture<Acceptance>, TransferRefusedException> refusals = new HashMap<>();
+        IdentityHashMap<CompletableFuture<Acceptance>, Acceptance> answers = new IdentityHashMap<>();
+        IdentityHashMap<CompletableFuture<Acceptance>, TransferRefusedException> refusals = new IdentityHashMap<>();
         for (WriterCommand.Accept accept : accepts) {
             try {
                 answers.put(accept.answer(), acceptOne(current, accept, requested, keys, foreign));
