@@ -7,7 +7,7 @@ clienttools_find() {
     version=$(cat "$wanted/requirements.txt" "$wanted/npm/package-lock.json" "$example/package-lock.json" | cksum | cut -d ' ' -f 1)
     clienttools=$home/tools/clients-$version
     [ ! -d "$clienttools" ] || return 0
-    clienttools_require python3 -m pip --version && clienttools_require npm --version || return 1
+    lint_has_python && lint_has_node || { say "The generators of clients need Python 3.15 and Node.js 26, or later ones." >&2 && return 1; }
     say "Installing the generators of clients …" >&2
     rm -rf "$partial"
     mkdir -p "$partial/npm"
@@ -22,10 +22,6 @@ clienttools_find() {
     fi
     rm -rf "$partial"
     [ -d "$clienttools" ]
-}
-
-clienttools_require() {
-    "$@" >/dev/null 2>&1 || { say "$1 is missing or incomplete ($* fails): clients cannot be generated." >&2 && return 1; }
 }
 
 clienttools_run() {

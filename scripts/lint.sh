@@ -93,9 +93,13 @@ lint_install_python() {
         && echo "$wanted" >"$1/installed"
 }
 
+lint_has_node() {
+    command -v npm >/dev/null && node -e 'process.exit(parseInt(process.versions.node) < 26 ? 1 : 0)' 2>/dev/null
+}
+
 lint_javascript() {
     local tools=libs/service-base/src/test/browsers status=0
-    command -v npm >/dev/null || { say "JavaScript is not checked, because npm is missing." && return; }
+    lint_has_node || { say "JavaScript is not checked, because Node.js 26 or later with npm is missing." && return; }
     (cd "$tools" && npm ci --loglevel error --ignore-scripts --no-audit --no-fund) || return
     node "$tools/check.js" || status=1
     lint_run "$1" node "$tools/lint.js" ${2:+"$2"} || status=1

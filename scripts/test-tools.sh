@@ -14,8 +14,6 @@ test_tools_install() {
     command -v pkcs11-tool >/dev/null || missing="$missing opensc"
     command -v promtool >/dev/null || missing="$missing prometheus"
     command -v shellcheck >/dev/null || missing="$missing shellcheck"
-    command -v npm >/dev/null || missing="$missing nodejs npm"
-    python3 -m pip --version >/dev/null 2>&1 || missing="$missing python3-pip"
     [ "$(uname -s)" != Linux ] || PATH=$PATH:/usr/sbin command -v ip >/dev/null || missing="$missing iproute2"
     [ "$(uname -s)" != Linux ] || command -v systemd-analyze >/dev/null || missing="$missing systemd"
     case ${what:-} in

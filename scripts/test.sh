@@ -104,7 +104,7 @@ test_checks() {
     if [ "${1:-}" = --strict ]; then
         shift
         command -v shellcheck >/dev/null || test_tools_offer shellcheck || fail "--strict needs ShellCheck."
-        command -v npm >/dev/null || test_tools_offer nodejs npm || fail "--strict needs npm."
+        lint_has_node || fail "--strict needs Node.js 26 or later with npm."
         lint_has_python || fail "--strict needs Python 3.15 or later with venv."
     fi
     test_prepare
