@@ -39,7 +39,7 @@
                     <execution>
                         <id>generator</id>
                         <configuration>
-                            <artifact>org.openapitools:openapi-generator-cli:7.29.0</artifact>
+                            <artifact>org.openapitools:openapi-generator-cli:7.27.0</artifact>
                             <outputDirectory>${project.basedir}</outputDirectory>
                             <stripVersion>true</stripVersion>
                         </configuration>
