@@ -69,7 +69,10 @@ public final class TillDesk {
         return new TillOrder(this, JsonObject.EMPTY.with("order", order).with("card", card));
     }
 
-    /** Undoes all that is left of a sale: it returns the spent points, and takes back the earned ones. */
+    /**
+     * Undoes all that is left of a sale: it returns the spent points, and takes back the earned ones. A refusal with
+     * {@link RefusalReason#UNKNOWN_ORDER} cancels a sale that is still on its way.
+     */
     @CheckReturnValue
     public TillRefundOrder refund(String order) {
         return new TillRefundOrder(this, order, null, UUID.randomUUID().toString());

@@ -57,6 +57,7 @@ public enum WalletProblem implements ProblemCode {
     NOT_A_CUSTOMER(409),
     NO_RECEIPT(409),
     NOT_CHANGEABLE(409),
+    ORDER_CANCELLED(409),
     ORDER_OF_EARLIER_DAY(409),
     ORDER_PAID(409),
     ORDER_TAKEN(409),

@@ -32,11 +32,10 @@ public final class JdbcRefusalStore implements RefusalStore {
     }
 
     @Override
-    public boolean note(Attempt refused) {
+    public boolean note(long request) {
         String now = database.dialect().nowMillis();
         return database.writeAndGet(sql -> {
-            if (database.isShared()
-                    && sql.number("SELECT 1 WHERE pg_try_advisory_xact_lock(?)", refused.request()) == 0) {
+            if (database.isShared() && sql.number("SELECT 1 WHERE pg_try_advisory_xact_lock(?)", request) == 0) {
                 return false;
             }
             long nowMillis = sql.number("SELECT " + now);
@@ -51,10 +50,17 @@ public final class JdbcRefusalStore implements RefusalStore {
             sql.update(
                     "INSERT INTO refusal (request, refused_at) VALUES (?, ?)"
                             + " ON CONFLICT (request) DO UPDATE SET refused_at = excluded.refused_at",
-                    refused.request(),
+                    request,
                     nowMillis);
             return true;
         });
+    }
+
+    @Override
+    public boolean hasNotedAny(List<Long> requests, Duration within) {
+        String recent = "SELECT COUNT(*) FROM refusal WHERE refused_at > "
+                + database.dialect().nowMillis() + " - " + within.toMillis();
+        return database.number(recent + " AND request IN " + Sql.placeholders(requests.size()), requests.toArray()) > 0;
     }
 
     /**

@@ -30,8 +30,13 @@ public record Attempt(long request, long arrivalNanos, BooleanSupplier isAbandon
 
     /** Takes what identifies the request, such as its kind, its wallet and its idempotency key. */
     public static Attempt of(List<String> name, long arrivalNanos, BooleanSupplier isAbandoned) {
+        return new Attempt(requestOf(name), arrivalNanos, isAbandoned);
+    }
+
+    /** The {@link #request} of the attempts with this name. */
+    public static long requestOf(List<String> name) {
         byte[] hash = Sha256.hash(String.join("\n", name).getBytes(StandardCharsets.UTF_8));
-        return new Attempt(ByteBuffer.wrap(hash).getLong(), arrivalNanos, isAbandoned);
+        return ByteBuffer.wrap(hash).getLong();
     }
 
     /** The attempt for which this thread works; null for a request without a key, and for the wallet's own work. */

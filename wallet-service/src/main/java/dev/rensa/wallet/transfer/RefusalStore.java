@@ -1,12 +1,18 @@
 package dev.rensa.wallet.transfer;
 
+import java.time.Duration;
+import java.util.List;
+
 /** Remembers refusals, so that no earlier {@link Attempt} is accepted after one. Safe for several replicas. */
 public interface RefusalStore {
 
     /**
-     * Notes the refusal of an attempt. Each earlier attempt of its request has then either committed, or never will.
+     * Notes the refusal of an {@link Attempt#request}. Each earlier attempt has then committed, or never will.
      *
      * @return false if another attempt is being committed, so that nothing was noted
      */
-    boolean note(Attempt refused);
+    boolean note(long request);
+
+    /** Whether one of these requests was refused within this time, which is at most a week. */
+    boolean hasNotedAny(List<Long> requests, Duration within);
 }

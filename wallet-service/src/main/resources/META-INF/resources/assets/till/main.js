@@ -70,7 +70,8 @@ async function start() {
 takeKeyFrom(() => key);
 offerThemes();
 signOut.addEventListener("click", async () => {
-  if (await ask(say("tillSignOutAsk"), say("tillSignOutHelp"), say("forgetKey"))) {
+  const warning = content.querySelector("[data-part=undelivered]:not([hidden])")?.textContent;
+  if (await ask(say("tillSignOutAsk"), warning || say("tillSignOutHelp"), say("forgetKey"))) {
     askForKey();
   }
 });

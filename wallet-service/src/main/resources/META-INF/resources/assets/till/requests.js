@@ -14,7 +14,7 @@ const RESEND_MILLIS = 30_000;
 /** The wallet works on a request for up to 30 s before it stores it. Only after that can a request be missing. */
 const ARRIVAL_MILLIS = 45_000;
 
-/** A stalled wallet can accept a sale much later, so its cancellation is repeated for this long. */
+/** The wallet refuses a sale that arrives after its cancellation. A restore forgets that, so the till repeats it this long. */
 const STALL_MILLIS = 3_600_000;
 const STALL_PAUSE_MILLIS = 10_000;
 
@@ -110,7 +110,6 @@ async function endUnknown({ soldAt = 0 }, failure) {
   try {
     const { lostUntilMillis } = await get("/tills/current");
     if (lostUntilMillis === undefined && failure.outcome !== "unpaid") {
-      // The sale may still wait in a node's mempool.
       return { state: "cancelling" };
     }
     const mayBeLost = lostUntilMillis !== undefined && soldAt < lostUntilMillis + SKEW_MILLIS;

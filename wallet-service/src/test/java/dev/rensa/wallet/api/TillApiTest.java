@@ -2,6 +2,7 @@ package dev.rensa.wallet.api;
 
 import static io.restassured.RestAssured.given;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.hamcrest.Matchers.contains;
 import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.equalTo;
@@ -9,6 +10,7 @@ import static org.hamcrest.Matchers.hasItems;
 import static org.hamcrest.Matchers.not;
 import static org.hamcrest.Matchers.nullValue;
 
+import dev.rensa.protocol.address.Address;
 import dev.rensa.protocol.api.standstill.StandstillCode;
 import dev.rensa.protocol.api.standstill.StandstillView;
 import dev.rensa.wallet.fixture.AssetSteps;
@@ -20,8 +22,11 @@ import dev.rensa.wallet.fixture.Rounds;
 import dev.rensa.wallet.node.Nodes;
 import dev.rensa.wallet.shop.card.CardSecret;
 import dev.rensa.wallet.shop.customer.Customers;
+import dev.rensa.wallet.store.JdbcRefusalStore;
 import dev.rensa.wallet.store.WalletDatabase;
+import dev.rensa.wallet.transfer.Attempt;
 import dev.rensa.wallet.transfer.RequestLoad;
+import dev.rensa.wallet.transfer.RequestTakenException;
 import dev.rensa.wallet.transfer.recovery.RecoveryPhase;
 import dev.rensa.wallet.transfer.recovery.RecoveryWait;
 import io.quarkus.test.common.WithTestResource;
@@ -94,6 +99,7 @@ class TillApiTest {
         servesTablets();
         showsTheCardsPage();
         cancelsAWaitingSale();
+        refusesASaleThatArrivesAfterItsCancellation();
         settlesADebt();
         replacesALostCard();
         servesAnAdministratorsCustomerOnlyWithPermission();
@@ -390,6 +396,46 @@ class TillApiTest {
             as(ADMIN).get("/keys").then().statusCode(200);
         });
         refused(as(till).get("/sales/4712").then(), 404, "unknown-order");
+    }
+
+    private void refusesASaleThatArrivesAfterItsCancellation() {
+        String sale = sale("'earnQuantity':'1'").replace("4712", "late");
+        String shop = as(till).get("/tills/current").path("shop");
+        List<String> name = List.of(
+                "sale",
+                Address.parse(shop, nodes.requireNetwork().addressPrefix())
+                        .key()
+                        .toHex(),
+                "late");
+        Attempt stalled = Attempt.of(name, System.nanoTime() - 1_000_000_000L, () -> false);
+        Rounds.await().until(phase::knowsAllTransactions);
+
+        post(till, "/sales/late/refunds", "{}").body("code", equalTo("unknown-order"), "outcome", equalTo("unpaid"));
+
+        assertThatThrownBy(
+                        () -> database.write(sql -> JdbcRefusalStore.requireUnrefused(sql, database, List.of(stalled))))
+                .isInstanceOf(RequestTakenException.class);
+        post(till, "/sales", sale)
+                .statusCode(409)
+                .body("code", equalTo("order-cancelled"), "outcome", equalTo("unpaid"));
+        refused(as(till).get("/sales/late").then(), 404, "unknown-order");
+
+        refused(post(ADMIN, "/sales/office/refunds?shop=" + bakery, "{}"), 404, "unknown-order");
+        refused(post(till, "/sales", sale.replace("late", "office")), 409, "order-cancelled");
+
+        // These sales pass the check for a cancellation, and are refused for their amounts.
+        String tooLarge = sale("'earnQuantity':'999'");
+        refused(post(till, "/sales/part/refunds", "{'quantity':'1'}"), 404, "unknown-order");
+        refused(post(till, "/sales", tooLarge.replace("4712", "part")), 422, "till-limit");
+        refused(
+                post(
+                        ADMIN,
+                        "/sales?shop=" + bakery,
+                        sale("'quantity':'99999','asset':'" + points + "'").replace("4712", "late")),
+                422,
+                "insufficient-funds");
+        database.update("UPDATE refusal SET refused_at = refused_at - 86400000");
+        refused(post(till, "/sales", tooLarge.replace("4712", "late")), 422, "till-limit");
     }
 
     private void cancelsAWaitingSale() {

@@ -511,6 +511,9 @@ class TillPageTest extends PageTestBase {
         Locator undelivered = till.locator("[data-part=undelivered]");
         assertThat(undelivered).containsText("1 cancellation");
         assertThat(till.locator(".waiting")).isVisible();
+        button(till, "Sign out").click();
+        assertThat(till.getByRole(AriaRole.DIALOG)).containsText("1 cancellation is not confirmed yet");
+        till.keyboard().press("Escape");
 
         line = Line.OPEN;
 

@@ -77,6 +77,8 @@ public enum RefusalReason {
     ORDER_TAKEN,
     /** The sale with this order number was undone, wholly or in part. */
     ORDER_UNDONE,
+    /** The sale was cancelled before it arrived, so nothing is paid. */
+    ORDER_CANCELLED,
     /** The ledger has this sale, but a restored wallet cannot show it. Do not charge it again. */
     ORDER_PAID,
     /** A sale of an earlier day has this order number, so no new purchase was paid. */

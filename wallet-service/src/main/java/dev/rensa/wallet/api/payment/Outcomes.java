@@ -114,7 +114,7 @@ public final class Outcomes {
 
     private boolean isUnpaid(Attempt attempt, BooleanSupplier isUnknown) {
         try {
-            return refusals.note(attempt) && phase.knowsAllTransactions() && isUnknown.getAsBoolean();
+            return refusals.note(attempt.request()) && phase.knowsAllTransactions() && isUnknown.getAsBoolean();
         } catch (RuntimeException e) {
             LOG.debugf(e, "the outcome of a refused request stays open");
             return false;

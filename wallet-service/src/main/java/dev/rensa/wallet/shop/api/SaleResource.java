@@ -28,6 +28,7 @@ import dev.rensa.wallet.node.Nodes;
 import dev.rensa.wallet.problem.WalletProblem;
 import dev.rensa.wallet.shop.card.CardCode;
 import dev.rensa.wallet.shop.sale.Cancellations;
+import dev.rensa.wallet.shop.sale.EarlyCancellations;
 import dev.rensa.wallet.shop.sale.Sale;
 import dev.rensa.wallet.shop.sale.SaleProgress;
 import dev.rensa.wallet.shop.sale.SaleStep;
@@ -84,6 +85,7 @@ public class SaleResource {
     private final SaleProgress progress;
     private final TillRefunds refunds;
     private final Cancellations cancellations;
+    private final EarlyCancellations early;
     private final KeyedSales keyed;
     private final SellerLookup sellers;
     private final SalePresenter presenter;
@@ -100,6 +102,7 @@ public class SaleResource {
             SaleProgress progress,
             TillRefunds refunds,
             Cancellations cancellations,
+            EarlyCancellations early,
             KeyedSales keyed,
             SellerLookup sellers,
             SalePresenter presenter,
@@ -114,6 +117,7 @@ public class SaleResource {
         this.progress = progress;
         this.refunds = refunds;
         this.cancellations = cancellations;
+        this.early = early;
         this.keyed = keyed;
         this.sellers = sellers;
         this.presenter = presenter;
@@ -141,7 +145,8 @@ public class SaleResource {
     @APIResponse(responseCode = "404", description = "unknown-card, unknown-wallet or unknown-asset")
     @APIResponse(
             responseCode = "409",
-            description = "order-of-earlier-day, order-paid, order-taken, order-undone, issuer-elsewhere or no-assets")
+            description =
+                    "order-cancelled, order-of-earlier-day, order-paid, order-taken, order-undone, issuer-elsewhere or no-assets")
     @APIResponse(responseCode = "410", description = "card-revoked")
     @APIResponse(
             responseCode = "422",
@@ -164,7 +169,7 @@ public class SaleResource {
         }
         Seller seller = sellers.seller(shop);
         Answered answered = outcomes.attempt(
-                List.of("sale", seller.shop().toHex(), body.order()),
+                EarlyCancellations.nameOfSale(seller, body.order()),
                 () -> charge(seller, body, request),
                 () -> sales.lookUp(seller, body.order()).isEmpty());
         boolean repeated = answered.charged().repeated();
@@ -180,6 +185,7 @@ public class SaleResource {
         long earned = Objects.requireNonNullElse(units(body.earnAmount(), body.earnQuantity(), "earn", asset), 0L);
         requirePositive(spent, earned);
         Sales.Charge charge = new Sales.Charge(seller, body.order(), CardCode.parse(body.card()), asset, spent, earned);
+        early.requireUncancelled(seller, body.order());
         Sales.Charged charged = retries.afterObstacle(request, () -> sales.charge(charge), sales::awaitsValidators);
         boolean isOld = charged.repeated() && sales.isOfEarlierDay(charged.sale(), asset);
         // The state final would make a till hand over the goods of a new purchase.
@@ -274,7 +280,8 @@ public class SaleResource {
     @Consumes(MediaType.APPLICATION_JSON)
     @Operation(
             summary = "Undoes a sale or a part of it: returns what it spent, and takes back what it earned",
-            description = "Undoing all of a sale that waits cancels it."
+            description = "Undoing all of a sale that waits cancels it. If the sale has not arrived, the answer is"
+                    + " `unknown-order`, and the wallet refuses it from this till for a day."
                     + " A part needs an `Idempotency-Key`. Only the refund's state `final` means success.")
     @APIResponseSchema(value = SaleViews.UndoneSale.class, responseCode = "202", responseDescription = "The refund")
     @APIResponse(responseCode = "403", description = "other-till, other-shop or role-missing")
@@ -294,8 +301,7 @@ public class SaleResource {
             @NotNull TillBodies.NewRefund body,
             @Context HttpServerRequest request) {
         Seller seller = sellers.seller(shop);
-        boolean isWhole = Stream.of(body.amount(), body.quantity(), body.earnAmount(), body.earnQuantity())
-                .noneMatch(RequestReader::isGiven);
+        boolean isWhole = isWhole(body);
         // All requests for the whole sale are the same request, whatever their keys.
         String name = isWhole || key == null ? "" : key;
         Supplier<Response> answer = outcomes.attempt(
@@ -307,17 +313,24 @@ public class SaleResource {
         return answer.get();
     }
 
+    private static boolean isWhole(TillBodies.NewRefund body) {
+        return Stream.of(body.amount(), body.quantity(), body.earnAmount(), body.earnQuantity())
+                .noneMatch(RequestReader::isGiven);
+    }
+
     /** Accepts a refund. The result waits for the ledger, and gives the response. */
     private Supplier<Response> refund(
             Seller seller, String order, @Nullable String key, TillBodies.NewRefund body, HttpServerRequest request) {
+        if (isWhole(body)) {
+            RequestReader.requireLeftOut(body.amount(), body.quantity(), body.earnAmount(), body.earnQuantity());
+            early.requireArrived(seller, order);
+        }
         Sale found = sales.find(seller, order);
         AssetDefinition asset = assets.definition(found.terms().asset());
         TillRefunds.Part part = new TillRefunds.Part(
                 units(body.amount(), body.quantity(), "", asset),
                 units(body.earnAmount(), body.earnQuantity(), "earn", asset));
-        if (part.isWhole()) {
-            RequestReader.requireLeftOut(body.amount(), body.quantity(), body.earnAmount(), body.earnQuantity());
-        } else {
+        if (!part.isWhole()) {
             requirePositive(
                     Objects.requireNonNullElse(part.spent(), 0L), Objects.requireNonNullElse(part.earned(), 0L));
             if (key == null) {

@@ -37,7 +37,9 @@ import dev.rensa.wallet.policy.Policy;
 import dev.rensa.wallet.shop.card.CardCode;
 import dev.rensa.wallet.store.JdbcChainStore;
 import dev.rensa.wallet.store.JdbcPolicyStore;
+import dev.rensa.wallet.store.JdbcRefusalStore;
 import dev.rensa.wallet.transfer.Transfer;
+import dev.rensa.wallet.transfer.TransferId;
 import dev.rensa.wallet.transfer.recovery.RecoveryNeed;
 import dev.rensa.wallet.transfer.recovery.RecoveryPhase;
 import java.io.IOException;
@@ -93,6 +95,33 @@ class RecoveringShopTest {
 
         assertThat(cafe.sale("1").result().isFinal()).isTrue();
         assertRefused("unknown-order", () -> cafe.sale("2"));
+    }
+
+    @Test
+    void shouldCallNoSaleCancelledWhileALostOneWaitsAtANode() {
+        TestDatabase snapshot = cafe.snapshot();
+        cafe.sell("paid", 10, 0);
+        TransferId id = cafe.charge("waits", 120, 0).sale().awaited().orElseThrow();
+        cafe.shop.wallet.lookUntil(() -> cafe.chain.mempoolSize() > 0);
+        List<Transaction> waiting =
+                List.of(cafe.shop.wallet.store().find(id).orElseThrow().transaction());
+        cafe.chain.loseMempool();
+        cafe.putBack(snapshot);
+        cafe.shop.node.keepUnshared(waiting);
+        cafe.shop.recover();
+        RecoveryPhase phase = cafe.shop.wallet.engine().phase();
+        EarlyCancellations early =
+                new EarlyCancellations(cafe.shop.sales, new JdbcRefusalStore(cafe.shop.wallet.database()), phase);
+
+        assertRefused("unknown-order", () -> cafe.sale("waits"));
+        assertRefused("busy", () -> early.requireArrived(cafe.till, "waits"));
+
+        // The wallet has given the nonce to a transaction that moves nothing.
+        cafe.chain.submit(waiting);
+        cafe.shop.runUntil(phase::knowsAllTransactions);
+        cafe.shop.recover();
+        assertRefused("unknown-order", () -> early.requireArrived(cafe.till, "waits"));
+        assertThat(cafe.balance()).isEqualTo(490);
     }
 
     @Test

@@ -26,11 +26,11 @@ class PostgresStalledAttemptTest extends StalledAttemptTest {
 
         bench.database().write(sql -> {
             JdbcRefusalStore.requireUnrefused(sql, bench.database(), List.of(attempt));
-            assertThat(CompletableFuture.supplyAsync(() -> refusals.note(attempt))
+            assertThat(CompletableFuture.supplyAsync(() -> refusals.note(attempt.request()))
                             .join())
                     .isFalse();
         });
 
-        assertThat(refusals.note(attempt)).isTrue();
+        assertThat(refusals.note(attempt.request())).isTrue();
     }
 }

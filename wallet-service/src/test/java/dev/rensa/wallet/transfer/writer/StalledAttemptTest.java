@@ -61,7 +61,7 @@ class StalledAttemptTest {
         Attempt stalled = attempt("k", STALL, false);
         Attempt ofOtherRequest = attempt("other", STALL, false);
 
-        assertThat(refusals.note(attempt("k", Duration.ZERO, false))).isTrue();
+        assertThat(refusals.note(attempt("k", Duration.ZERO, false).request())).isTrue();
 
         assertThatThrownBy(() -> pay(stalled, "k")).hasCauseInstanceOf(RequestTakenException.class);
         List<Order> lines =
@@ -78,11 +78,21 @@ class StalledAttemptTest {
 
     @Test
     void shouldEndAnAttemptThatAFrozenReplicaReadsAfterItsClientHasLeft() {
-        assertThat(refusals.note(attempt("k", Duration.ZERO, false))).isTrue();
+        assertThat(refusals.note(attempt("k", Duration.ZERO, false).request())).isTrue();
         ageTheRefusals();
 
         assertThatThrownBy(() -> pay(attempt("k", Duration.ZERO, true), "k"))
                 .hasCauseInstanceOf(RequestTakenException.class);
+    }
+
+    @Test
+    void shouldFindOnlyRecentRefusals() {
+        assertThat(refusals.note(7)).isTrue();
+        ageTheRefusals();
+
+        assertThat(refusals.hasNotedAny(List.of(6L, 7L), Duration.ofDays(1))).isTrue();
+        assertThat(refusals.hasNotedAny(List.of(6L, 8L), Duration.ofDays(1))).isFalse();
+        assertThat(refusals.hasNotedAny(List.of(7L), STALL.dividedBy(2))).isFalse();
     }
 
     @Test
@@ -92,7 +102,8 @@ class StalledAttemptTest {
         }
 
         for (long left : List.of(51L, 1L)) {
-            assertThat(refusals.note(attempt("k", Duration.ZERO, false))).isTrue();
+            assertThat(refusals.note(attempt("k", Duration.ZERO, false).request()))
+                    .isTrue();
             long rows = bench.database().number("SELECT COUNT(*) FROM refusal");
             assertThat(rows).isEqualTo(left);
         }
