@@ -14,7 +14,7 @@ const RESEND_MILLIS = 30_000;
 /** The wallet works on a request for up to 30 s before it stores it. Only after that can a request be missing. */
 const ARRIVAL_MILLIS = 45_000;
 
-/** The wallet refuses a sale that arrives after its cancellation. A restore forgets that, so the till repeats it this long. */
+/** The wallet forgets a cancellation in a restore, so the till repeats it for this long. */
 const STALL_MILLIS = 3_600_000;
 const STALL_PAUSE_MILLIS = 10_000;
 
