@@ -100,7 +100,8 @@ final class RefusalAdvice {
             case "symbol-taken" -> terminal.command("asset list") + " shows the symbols that are in use.";
             case "unknown-transfer" -> terminal.command("history --ids") + " shows the ids.";
             case "unknown-approval" -> terminal.command("approval list") + " shows the ids.";
-            case "order-cancelled", "order-undone" -> "Give a new --order.";
+            case "order-undone" -> "Give a new --order.";
+            case "order-cancelled" -> "A new purchase needs a new --order.";
             case "order-taken" -> "Repeat that sale unchanged, or give a new --order.";
             case "unknown-order" -> terminal.command("sales") + " shows the order numbers.";
             case "unknown-hold" -> terminal.command("hold list WALLET") + " shows the open ones.";

@@ -117,6 +117,9 @@ class TillApiTest {
             phase.review().refresh();
 
             as(till).get("/tills/current").then().body("lostUntilMillis", equalTo(2000));
+            refused(post(till, "/sales/gone/refunds", "{}"), 404, "unknown-order");
+            post(till, "/sales", sale.replace("lost", "gone"))
+                    .body("code", equalTo("order-cancelled"), "outcome", nullValue());
             Rounds.await()
                     .until(() -> post(till, "/sales", sale)
                             .body("outcome", nullValue())

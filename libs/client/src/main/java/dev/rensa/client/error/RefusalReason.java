@@ -77,7 +77,7 @@ public enum RefusalReason {
     ORDER_TAKEN,
     /** The sale with this order number was undone, wholly or in part. */
     ORDER_UNDONE,
-    /** The sale was cancelled before it arrived, so nothing is paid. */
+    /** The sale was cancelled before it arrived. */
     ORDER_CANCELLED,
     /** The ledger has this sale, but a restored wallet cannot show it. Do not charge it again. */
     ORDER_PAID,

@@ -50,6 +50,7 @@ public final class Outcomes {
             WalletProblem.WATCH_ONLY.code(),
             WalletProblem.UNKNOWN_CARD.code(),
             WalletProblem.TOO_MANY_GUESSES.code(),
+            WalletProblem.ORDER_CANCELLED.code(),
             WalletProblem.UNKNOWN_ORDER.code());
 
     private static final Logger LOG = Logger.getLogger(Outcomes.class);

@@ -60,7 +60,8 @@ public final class EarlyCancellations {
             throw new ProblemException(
                     WalletProblem.UNKNOWN_ORDER,
                     "this shop has no sale with the order number " + order + ". If "
-                            + (seller.isTill() ? "this" : "any") + " till sends one within a day, it is refused");
+                            + (seller.isTill() ? "this" : "any") + " till sends one within a day, it is refused."
+                            + " Another shop's sale can be undone only there");
         }
     }
 
@@ -69,8 +70,7 @@ public final class EarlyCancellations {
         if (refusals.hasNotedAny(cancellations, REMEMBERED)
                 && sales.lookUp(seller, order).isEmpty()) {
             throw new ProblemException(
-                    WalletProblem.ORDER_CANCELLED,
-                    "order " + order + " was cancelled before this sale arrived: use a new order number");
+                    WalletProblem.ORDER_CANCELLED, "order " + order + " was cancelled before this request arrived");
         }
     }
 
