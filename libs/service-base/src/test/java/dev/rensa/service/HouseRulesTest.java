@@ -12,7 +12,7 @@ class HouseRulesTest extends PackageRules {
                 "dev.rensa.service",
                 Map.ofEntries(
                         Map.entry("request", Set.of("http", "description")),
-                        Map.entry("http", Set.of("limit", "tls", "listen", "loop")),
+                        Map.entry("http", Set.of("limit", "tls", "listen", "loop", "trace")),
                         Map.entry("origin", Set.of("http", "setting")),
                         Map.entry("books", Set.of("http")),
                         Map.entry("description", Set.of("http")),
@@ -24,7 +24,8 @@ class HouseRulesTest extends PackageRules {
                         Map.entry("tls", Set.of("loop")),
                         Map.entry("limit", Set.of()),
                         Map.entry("listen", Set.of()),
-                        Map.entry("output", Set.of()),
+                        Map.entry("output", Set.of("trace")),
+                        Map.entry("trace", Set.of()),
                         Map.entry("nativeimage", Set.of()),
                         Map.entry("secret", Set.of()),
                         Map.entry("setting", Set.of()),

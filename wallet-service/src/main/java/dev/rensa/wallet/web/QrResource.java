@@ -5,6 +5,8 @@ import dev.rensa.protocol.address.InvalidAddressException;
 import dev.rensa.protocol.api.Problem;
 import dev.rensa.protocol.api.TextFormats;
 import dev.rensa.protocol.verdict.RejectionReason;
+import dev.rensa.service.http.ProblemException;
+import dev.rensa.service.http.ProblemResponses;
 import dev.rensa.wallet.api.common.Presenter;
 import dev.rensa.wallet.api.common.QrCode;
 import dev.rensa.wallet.transfer.recovery.RecoveryNeeds;
@@ -56,14 +58,10 @@ public class QrResource {
                     .header(HttpHeaders.CACHE_CONTROL, FOR_A_DAY)
                     .build();
         } catch (InvalidAddressException e) {
-            Problem problem = Problem.of(
+            return ProblemResponses.of(new ProblemException(Problem.of(
                     Response.Status.BAD_REQUEST.getStatusCode(),
                     RejectionReason.INVALID_ADDRESS.code(),
-                    "the address is not valid: " + e.getMessage());
-            return Response.status(problem.status())
-                    .type(Problem.MEDIA_TYPE)
-                    .entity(problem)
-                    .build();
+                    "the address is not valid: " + e.getMessage())));
         }
     }
 }

@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param reservedMon the further coins that its open payments reserve
  * @param limitMon the limit in coins that the payment would exceed
  * @param outcome {@link #UNPAID} or {@link #KEY_USED}; absent if an earlier attempt of the request may have been accepted
+ * @param traceId the id under which the wallet logs the request; absent in the answers of other services
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record Problem(
@@ -33,7 +34,8 @@ public record Problem(
         @Nullable Long availableMon,
         @Nullable Long reservedMon,
         @Nullable Long limitMon,
-        @Nullable String outcome) {
+        @Nullable String outcome,
+        @Nullable String traceId) {
 
     /** Media type of a problem document. */
     public static final String MEDIA_TYPE = "application/problem+json";
@@ -64,7 +66,8 @@ public record Problem(
                 availableMon,
                 reservedMon,
                 limitMon,
-                outcome);
+                outcome,
+                traceId);
     }
 
     /** The same problem in other words. */
@@ -81,18 +84,21 @@ public record Problem(
                 availableMon,
                 reservedMon,
                 limitMon,
-                outcome);
+                outcome,
+                traceId);
     }
 
     /** The same with the figures of an account that has too few coins. */
     public Problem withShortage(long needed, long available, long reserved) {
         return new Problem(
-                type, title, status, detail, code, operation, cause, needed, available, reserved, null, outcome);
+                type, title, status, detail, code, operation, cause, needed, available, reserved, null, outcome,
+                traceId);
     }
 
     /** The same with the figures of a limit in coins. */
     public Problem withLimit(long needed, long limit) {
-        return new Problem(type, title, status, detail, code, operation, cause, needed, null, null, limit, outcome);
+        return new Problem(
+                type, title, status, detail, code, operation, cause, needed, null, null, limit, outcome, traceId);
     }
 
     /** The same with what is known of all attempts of the request. */
@@ -109,7 +115,26 @@ public record Problem(
                 availableMon,
                 reservedMon,
                 limitMon,
-                known);
+                known,
+                traceId);
+    }
+
+    /** The same as the answer to a request with this trace id. */
+    public Problem withTraceId(@Nullable String id) {
+        return new Problem(
+                type,
+                title,
+                status,
+                detail,
+                code,
+                operation,
+                cause,
+                neededMon,
+                availableMon,
+                reservedMon,
+                limitMon,
+                outcome,
+                id);
     }
 
     /** A problem document with a code of a service's own. */
@@ -117,6 +142,18 @@ public record Problem(
         String words = code.replace('-', ' ');
         String title = Character.toUpperCase(words.charAt(0)) + words.substring(1);
         return new Problem(
-                "urn:rensa:problem:" + code, title, status, detail, code, null, null, null, null, null, null, null);
+                "urn:rensa:problem:" + code,
+                title,
+                status,
+                detail,
+                code,
+                null,
+                null,
+                null,
+                null,
+                null,
+                null,
+                null,
+                null);
     }
 }

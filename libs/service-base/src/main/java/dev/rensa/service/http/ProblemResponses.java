@@ -1,6 +1,7 @@
 package dev.rensa.service.http;
 
 import dev.rensa.protocol.api.Problem;
+import dev.rensa.service.trace.TraceIds;
 import io.vertx.core.Future;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.json.Json;
@@ -17,7 +18,7 @@ public final class ProblemResponses {
 
     public static Response of(ProblemException e) {
         Response.ResponseBuilder response =
-                Response.status(e.problem().status()).type(Problem.MEDIA_TYPE).entity(e.problem());
+                Response.status(e.problem().status()).type(Problem.MEDIA_TYPE).entity(document(e));
         e.headers().forEach(response::header);
         return response.build();
     }
@@ -45,6 +46,10 @@ public final class ProblemResponses {
         return context.response()
                 .setStatusCode(e.problem().status())
                 .putHeader(HttpHeaders.CONTENT_TYPE, Problem.MEDIA_TYPE)
-                .end(Json.encode(e.problem()));
+                .end(Json.encode(document(e)));
+    }
+
+    private static Problem document(ProblemException e) {
+        return e.problem().withTraceId(TraceIds.current());
     }
 }

@@ -3,6 +3,7 @@ package dev.rensa.service.output;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import dev.rensa.protocol.text.Printable;
+import dev.rensa.service.trace.TraceIds;
 import io.quarkus.logging.LoggingFilter;
 import io.smallrye.config.ConfigSourceInterceptor;
 import io.smallrye.config.ConfigSourceInterceptorContext;
@@ -60,6 +61,10 @@ public final class JsonLog implements Filter {
             fields.writeStringField("loggerName", entry.getLoggerName());
             fields.writeStringField("threadName", entry.getThreadName());
             fields.writeStringField("message", entry.getFormattedMessage());
+            String traceId = TraceIds.of(entry);
+            if (traceId != null) {
+                fields.writeStringField(TraceIds.LOG_KEY, traceId);
+            }
             if (entry.getThrown() != null) {
                 StringWriter trace = new StringWriter();
                 entry.getThrown().printStackTrace(new PrintWriter(trace));

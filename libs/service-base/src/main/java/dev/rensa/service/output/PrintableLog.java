@@ -1,6 +1,7 @@
 package dev.rensa.service.output;
 
 import dev.rensa.protocol.text.Printable;
+import dev.rensa.service.trace.TraceIds;
 import io.quarkus.logging.LoggingFilter;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -13,7 +14,10 @@ import java.util.logging.LogRecord;
 import org.jboss.logmanager.ExtLogRecord;
 import org.jspecify.annotations.Nullable;
 
-/** Rewrites log records, so that only the logger begins a line. Services name it in quarkus.log.console.filter. */
+/**
+ * Rewrites log records, so that only the logger begins a line, and a request's lines end with its trace id. Services
+ * name it in quarkus.log.console.filter.
+ */
 @LoggingFilter(name = "printable")
 public final class PrintableLog implements Filter {
 
@@ -22,6 +26,10 @@ public final class PrintableLog implements Filter {
     public boolean isLoggable(LogRecord record) {
         if (record instanceof ExtLogRecord entry) {
             String message = String.valueOf(entry.getFormattedMessage());
+            String traceId = TraceIds.of(entry);
+            if (traceId != null) {
+                message += " [" + TraceIds.LOG_KEY + "=" + traceId + "]";
+            }
             Throwable thrown = entry.getThrown();
             if (thrown != null && isUnprintable(thrown, Collections.newSetFromMap(new IdentityHashMap<>()))) {
                 // The message of an exception cannot be changed, so its trace becomes part of the entry.
@@ -30,7 +38,7 @@ public final class PrintableLog implements Filter {
                 message += ": " + trace;
                 entry.setThrown(null);
             }
-            if (!Printable.line(message).equals(message)) {
+            if (traceId != null || !Printable.line(message).equals(message)) {
                 entry.setMessage(Printable.entry(message), ExtLogRecord.FormatStyle.NO_FORMAT);
             }
         }

@@ -20,6 +20,7 @@ class JsonLogTest {
     void shouldWriteARecordWithItsExceptionAsOneLine() throws IOException {
         ExtLogRecord record = new ExtLogRecord(Level.WARN, "memo %s", ExtLogRecord.FormatStyle.PRINTF, "test");
         record.setLoggerName("dev.rensa.audit");
+        record.putMdc("traceId", "4bf9");
         record.setParameters(new Object[] {FORGERY});
         record.setThrown(new IllegalStateException("outer", new IllegalArgumentException(FORGERY)));
 
@@ -29,6 +30,7 @@ class JsonLogTest {
         assertThat(line).matches("\\{[^\\p{Cc}\\p{Zl}]*}\\n");
         JsonNode json = new ObjectMapper().readTree(line);
         assertThat(json.path("message").asText()).isEqualTo("memo " + FORGERY);
+        assertThat(json.path("traceId").asText()).isEqualTo("4bf9");
         assertThat(json.path("level").asText()).isEqualTo("WARN");
         assertThat(json.path("loggerName").asText()).isEqualTo("dev.rensa.audit");
         assertThat(json.path("stackTrace").asText()).contains("outer", FORGERY, "JsonLogTest");

@@ -39,6 +39,14 @@ class PrintableLogTest {
         assertThat(record.getThrown()).hasMessage("plain");
     }
 
+    @Test
+    void shouldEndTheLineOfARequestWithItsTrace() {
+        ExtLogRecord record = record("paid");
+        record.putMdc("traceId", "4bf9");
+
+        assertThat(logged(record)).isEqualTo("INFO paid [traceId=4bf9]\n");
+    }
+
     private static ExtLogRecord record(String format) {
         return new ExtLogRecord(Level.INFO, format, ExtLogRecord.FormatStyle.PRINTF, "test");
     }
