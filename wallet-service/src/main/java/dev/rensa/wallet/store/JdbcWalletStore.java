@@ -13,6 +13,7 @@ import dev.rensa.wallet.key.WalletId;
 import dev.rensa.wallet.key.WalletName;
 import dev.rensa.wallet.key.WalletQuery;
 import dev.rensa.wallet.key.WalletStore;
+import dev.rensa.wallet.store.record.NoteColumns;
 import dev.rensa.wallet.store.search.NameIndex;
 import dev.rensa.wallet.store.search.NameSearch;
 import dev.rensa.wallet.store.search.WalletSearch;
@@ -178,6 +179,7 @@ public final class JdbcWalletStore implements WalletStore {
                     id.value());
             sql.update("INSERT INTO erased_wallet (id) VALUES (?) ON CONFLICT DO NOTHING", id.value());
             NameIndex.remove(sql, List.of(id.value()));
+            NoteColumns.erase(sql, id);
             sql.update("UPDATE account SET label = NULL WHERE wallet_id = ?", id.value());
             sql.update(
                     "DELETE FROM contact WHERE public_key IN (SELECT public_key FROM account WHERE wallet_id = ?)",

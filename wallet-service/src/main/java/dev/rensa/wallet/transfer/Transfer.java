@@ -60,7 +60,7 @@ public record Transfer(
     public record Payer(BlockHash network, WalletId wallet, int account, PublicKey sender) {}
 
     /**
-     * What was requested. It never changes.
+     * What was requested. It never changes, except that an erasure removes its note.
      *
      * @param kind {@link #PAYMENT}, {@link #ASSETS} or {@link #GAP_FILLER}
      * @param hash SHA-256 of the request, in hexadecimal: distinguishes a repeated request from a different one
@@ -73,7 +73,19 @@ public record Transfer(
             @Nullable String idempotencyKey,
             String hash,
             @Nullable Hash mark,
-            long createdAtMillis) {}
+            long createdAtMillis,
+            RequestNote note) {
+        /** Creates a request without a note. */
+        public Request(
+                String kind,
+                Order order,
+                @Nullable String idempotencyKey,
+                String hash,
+                @Nullable Hash mark,
+                long createdAtMillis) {
+            this(kind, order, idempotencyKey, hash, mark, createdAtMillis, RequestNote.NONE);
+        }
+    }
 
     /**
      * The result of the last step.
@@ -148,7 +160,14 @@ public record Transfer(
         return requested(
                 id,
                 new Payer(request.network(), from.wallet(), from.index(), from.key()),
-                new Request(kind, request.order(), request.idempotencyKey(), request.requestHash(), mark, now));
+                new Request(
+                        kind,
+                        request.order(),
+                        request.idempotencyKey(),
+                        request.requestHash(),
+                        mark,
+                        now,
+                        request.note()));
     }
 
     private static Transfer requested(TransferId id, Payer payer, Request request) {
@@ -184,7 +203,8 @@ public record Transfer(
                         request.idempotencyKey(),
                         request.hash(),
                         request.mark(),
-                        request.createdAtMillis()));
+                        request.createdAtMillis(),
+                        request.note()));
     }
 
     /** Returns the transfer to REQUESTED, without a nonce and without a {@linkplain #isHeld hold}. */

@@ -23,9 +23,10 @@ public record TransferRequest(
         String actor,
         @Nullable String approval,
         @Nullable PlanningInput planning,
-        @Nullable Companion companion) {
+        @Nullable Companion companion,
+        RequestNote note) {
 
-    /** Creates a request without a companion. */
+    /** Creates a request without a companion and a note. */
     public TransferRequest(
             BlockHash network,
             Account from,
@@ -35,7 +36,7 @@ public record TransferRequest(
             String actor,
             @Nullable String approval,
             @Nullable PlanningInput planning) {
-        this(network, from, order, idempotencyKey, requestHash, actor, approval, planning, null);
+        this(network, from, order, idempotencyKey, requestHash, actor, approval, planning, null, RequestNote.NONE);
     }
 
     /** Creates a request for coins. */
@@ -63,15 +64,22 @@ public record TransferRequest(
 
     public TransferRequest withOrder(Order other) {
         return new TransferRequest(
-                network, from, other, idempotencyKey, requestHash, actor, approval, planning, companion);
+                network, from, other, idempotencyKey, requestHash, actor, approval, planning, companion, note);
     }
 
     public TransferRequest with(PlanningInput input) {
         return new TransferRequest(
-                network, from, order, idempotencyKey, requestHash, actor, approval, input, companion);
+                network, from, order, idempotencyKey, requestHash, actor, approval, input, companion, note);
     }
 
     public TransferRequest with(Companion rows) {
-        return new TransferRequest(network, from, order, idempotencyKey, requestHash, actor, approval, planning, rows);
+        return new TransferRequest(
+                network, from, order, idempotencyKey, requestHash, actor, approval, planning, rows, note);
+    }
+
+    /** The same request with a note, and with the hash that covers the note. */
+    public TransferRequest with(RequestNote noted, String hash) {
+        return new TransferRequest(
+                network, from, order, idempotencyKey, hash, actor, approval, planning, companion, noted);
     }
 }

@@ -99,7 +99,8 @@ final class RecordFormat {
                 : new Order.Assets(AssetColumns.operations(Fields.readBytes(in)), fee, memo);
         String obstacles = Fields.readText(in);
         return new Content(
-                new Transfer.Request(row.getString("kind"), order, key, hash, mark, createdAtMillis),
+                new Transfer.Request(
+                        row.getString("kind"), order, key, hash, mark, createdAtMillis, NoteColumns.read(row)),
                 new Transfer.Signing(
                         Sql.nullableLong(row, "nonce"),
                         in.remaining() == 0 ? null : Transaction.decode(in.readBytes(in.remaining())),

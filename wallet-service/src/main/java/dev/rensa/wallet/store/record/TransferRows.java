@@ -2,6 +2,7 @@ package dev.rensa.wallet.store.record;
 
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.protocol.crypto.TransactionId;
 import dev.rensa.protocol.transaction.AssetTransaction;
 import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.service.database.Sql;
@@ -11,6 +12,7 @@ import dev.rensa.wallet.transfer.Order;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferId;
 import dev.rensa.wallet.transfer.TransferState;
+import java.nio.ByteBuffer;
 import java.sql.JDBCType;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -29,10 +31,11 @@ public final class TransferRows {
     static final String PROGRESS_COLUMNS = "state, version, updated_at, height, block, reason_code, reason";
 
     /** The columns that change with the nonce or the transaction. */
-    static final String SIGNING_COLUMNS = "nonce, transaction_id, left_out, record, history";
+    static final String SIGNING_COLUMNS = "nonce, transaction_id, transaction_prefix, left_out, record, history";
 
     private static final String REQUEST_COLUMNS =
-            "id, wallet_id, account_index, sender, kind, amount, fee, expires_at, " + PaymentTerms.COLUMNS;
+            "id, wallet_id, account_index, sender, kind, amount, fee, expires_at, " + PaymentTerms.COLUMNS + ", "
+                    + NoteColumns.NAMES;
 
     /** The columns that {@link #read} needs. {@code named} is the key that the request had, on whichever chain. */
     public static final String SELECTED = REQUEST_COLUMNS + ", " + PROGRESS_COLUMNS
@@ -78,6 +81,11 @@ public final class TransferRows {
         return new TransferId(HexFormat.of().formatHex(key));
     }
 
+    /** The value of the column {@code transaction_prefix}. Several transactions can have the same. */
+    public static int prefix(TransactionId transaction) {
+        return ByteBuffer.wrap(transaction.toBytes()).getInt();
+    }
+
     public static void insert(Sql sql, List<StoredTransfer> transfers) throws SQLException {
         insert(sql, RowWriter.CURRENT, transfers, Set.of());
     }
@@ -96,6 +104,7 @@ public final class TransferRows {
             return Sql.values(
                     request(transfer),
                     terms.values(),
+                    NoteColumns.values(transfer.request().note()),
                     progress(transfer),
                     signing(stored, transfer.request(), terms.dictionary()),
                     networks.get(transfer.network()),
@@ -141,6 +150,7 @@ public final class TransferRows {
         return List.of(
                 Sql.typed(transfer.nonce(), JDBCType.BIGINT),
                 Sql.typed(signed != null && needsId ? signed.id() : null, JDBCType.BINARY),
+                Sql.typed(signed == null ? null : prefix(signed.id()), JDBCType.INTEGER),
                 transfer.linesLeftOut(),
                 Compression.compress(record, dictionary),
                 HistoryFormat.encode(transfer, stored.history()));
