@@ -1,5 +1,9 @@
 package dev.rensa.wallet.books;
 
+import dev.rensa.service.books.BookKey;
+import dev.rensa.service.books.EntryKind;
+import dev.rensa.service.books.Posting;
+
 import dev.rensa.protocol.asset.AssetId;
 import dev.rensa.protocol.asset.Day;
 import dev.rensa.protocol.crypto.BlockHash;
@@ -146,9 +150,10 @@ public final class BookReader {
                 book,
                 EntryKind.ofNumber(row.getInt("kind")),
                 row.getLong("amount"),
+ 0,
                 other == null ? null : PublicKey.of(other),
                 transaction == null ? null : TransactionId.of(transaction),
-                row.getString("memo"));
+                row.getString("memo"), null, false);
     }
 
     private <T> T run(Database.Call<T> call) {

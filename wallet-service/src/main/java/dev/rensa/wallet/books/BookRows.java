@@ -1,5 +1,7 @@
 package dev.rensa.wallet.books;
 
+import dev.rensa.service.books.BookKey;
+
 import dev.rensa.protocol.asset.AssetId;
 import dev.rensa.protocol.asset.Day;
 import dev.rensa.protocol.crypto.BlockHash;

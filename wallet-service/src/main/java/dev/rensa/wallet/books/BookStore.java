@@ -1,5 +1,7 @@
 package dev.rensa.wallet.books;
 
+import dev.rensa.service.books.Posting;
+
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.service.database.Database;

@@ -1,5 +1,8 @@
 package dev.rensa.wallet.books;
 
+import dev.rensa.service.books.BlockPostings;
+import dev.rensa.service.books.Posting;
+
 import dev.rensa.protocol.address.Address;
 import dev.rensa.protocol.api.AccountView;
 import dev.rensa.protocol.block.Block;

@@ -1,5 +1,7 @@
 package dev.rensa.wallet.books;
 
+import dev.rensa.service.books.Posting;
+
 import dev.rensa.protocol.api.StatusView;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.service.books.BookPeriod;

@@ -1,5 +1,9 @@
 package dev.rensa.wallet.books;
 
+import dev.rensa.service.books.BookKey;
+import dev.rensa.service.books.EntryKind;
+import dev.rensa.service.books.Posting;
+
 import dev.rensa.protocol.asset.AssetId;
 import dev.rensa.protocol.asset.Day;
 import dev.rensa.protocol.crypto.Bytes32;
@@ -63,7 +67,7 @@ final class EntryWriter {
         List<Posting> postings = new ArrayList<>();
         for (Map.Entry<BookKey, Long> change : changes.entrySet()) {
             postings.add(
-                    new Posting(++place, change.getKey(), EntryKind.ALLOCATION, change.getValue(), null, null, ""));
+                    Posting.of(++place, change.getKey(), EntryKind.ALLOCATION, change.getValue(), 0));
         }
         if (place >= end) {
             throw new IllegalStateException("one block has no room for so many opening balances");

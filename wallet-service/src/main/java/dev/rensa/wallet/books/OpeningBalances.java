@@ -1,5 +1,8 @@
 package dev.rensa.wallet.books;
 
+import dev.rensa.service.books.BlockPostings;
+import dev.rensa.service.books.BookKey;
+
 import dev.rensa.protocol.asset.AssetDefinition;
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.crypto.PublicKey;

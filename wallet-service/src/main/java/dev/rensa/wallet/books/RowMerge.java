@@ -1,5 +1,8 @@
 package dev.rensa.wallet.books;
 
+import dev.rensa.service.books.EntryKind;
+import dev.rensa.service.books.Posting;
+
 import dev.rensa.protocol.asset.AssetDefinition;
 import dev.rensa.protocol.asset.Day;
 import dev.rensa.protocol.crypto.PublicKey;
@@ -77,7 +80,7 @@ final class RowMerge {
 
     private Optional<StatementRow> takeExpiry(BookCursor lot) {
         long place = StatementRow.EXPIRY_PLACES + lot.account;
-        Posting expiry = new Posting(place, lot.book.key(), EntryKind.EXPIRY, -lot.balance, null, null, "");
+        Posting expiry = Posting.of(place, lot.book.key(), EntryKind.EXPIRY, -lot.balance, 0);
         return lot.balance == 0 ? Optional.empty() : Optional.of(row(lot, expiry, lot.endMillis - 1));
     }
 

@@ -1,5 +1,8 @@
 package dev.rensa.wallet.books;
 
+import dev.rensa.service.books.EntryKind;
+import dev.rensa.service.books.Posting;
+
 import org.jspecify.annotations.Nullable;
 
 /**

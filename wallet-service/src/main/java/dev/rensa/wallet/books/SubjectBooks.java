@@ -1,5 +1,7 @@
 package dev.rensa.wallet.books;
 
+import dev.rensa.service.books.Posting;
+
 import dev.rensa.protocol.asset.AssetDefinition;
 import dev.rensa.protocol.asset.Day;
 import dev.rensa.protocol.crypto.PublicKey;

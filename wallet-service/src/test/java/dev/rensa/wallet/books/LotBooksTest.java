@@ -1,5 +1,8 @@
 package dev.rensa.wallet.books;
 
+import dev.rensa.service.books.BlockPostings;
+import dev.rensa.service.books.Posting;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rensa.protocol.asset.AssetDefinition;

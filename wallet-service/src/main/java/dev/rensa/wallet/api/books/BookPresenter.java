@@ -1,5 +1,7 @@
 package dev.rensa.wallet.api.books;
 
+import dev.rensa.service.books.Posting;
+
 import dev.rensa.protocol.asset.AssetDefinition;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.crypto.TransactionId;
@@ -11,7 +13,6 @@ import dev.rensa.wallet.api.common.Presenter;
 import dev.rensa.wallet.books.BookEnd;
 import dev.rensa.wallet.books.BookSubject;
 import dev.rensa.wallet.books.Books;
-import dev.rensa.wallet.books.Posting;
 import dev.rensa.wallet.books.StatementCursor;
 import dev.rensa.wallet.books.StatementPage;
 import dev.rensa.wallet.books.StatementRow;

@@ -1,13 +1,14 @@
 package dev.rensa.wallet.api.books;
 
+import dev.rensa.service.books.EntryKind;
+import dev.rensa.service.books.Posting;
+
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.Hash;
 import dev.rensa.protocol.transaction.AssetOperation;
 import dev.rensa.protocol.transaction.OperationLabel;
 import dev.rensa.protocol.transaction.ShopMark;
 import dev.rensa.wallet.asset.ReceivedAssets;
-import dev.rensa.wallet.books.EntryKind;
-import dev.rensa.wallet.books.Posting;
 import dev.rensa.wallet.books.StatementRow;
 import dev.rensa.wallet.listing.PaymentLists;
 import dev.rensa.wallet.received.ReceivedPayment;

@@ -1,5 +1,7 @@
 package dev.rensa.wallet.shop.sale;
 
+import dev.rensa.service.books.EntryKind;
+
 import dev.rensa.protocol.asset.AssetDefinition;
 import dev.rensa.protocol.asset.Day;
 import dev.rensa.protocol.crypto.PublicKey;
@@ -7,7 +9,6 @@ import dev.rensa.protocol.transaction.AssetOperation.Refund;
 import dev.rensa.wallet.books.BookReader;
 import dev.rensa.wallet.books.BookReader.OpenBook;
 import dev.rensa.wallet.books.BookStore;
-import dev.rensa.wallet.books.EntryKind;
 import dev.rensa.wallet.key.WalletId;
 import dev.rensa.wallet.key.WalletStore;
 import dev.rensa.wallet.transfer.TransferStore;

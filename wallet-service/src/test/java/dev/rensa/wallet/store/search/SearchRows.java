@@ -1,5 +1,7 @@
 package dev.rensa.wallet.store.search;
 
+import dev.rensa.service.books.Posting;
+
 import dev.rensa.protocol.asset.AssetDefinition;
 import dev.rensa.protocol.asset.Day;
 import dev.rensa.protocol.crypto.BlockHash;
@@ -13,7 +15,6 @@ import dev.rensa.protocol.transaction.ShopMark;
 import dev.rensa.service.database.Sql;
 import dev.rensa.wallet.asset.OperationList;
 import dev.rensa.wallet.asset.ReceivedAssets;
-import dev.rensa.wallet.books.Posting;
 import dev.rensa.wallet.fixture.OutsideIssuer;
 import dev.rensa.wallet.key.WalletId;
 import dev.rensa.wallet.received.ReceivedPayment;

@@ -1,5 +1,7 @@
 package dev.rensa.wallet.store.search;
 
+import dev.rensa.service.books.Posting;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rensa.protocol.asset.AssetId;
@@ -13,7 +15,6 @@ import dev.rensa.wallet.books.BookBlock;
 import dev.rensa.wallet.books.BookProgress;
 import dev.rensa.wallet.books.BookReader;
 import dev.rensa.wallet.books.BookStore;
-import dev.rensa.wallet.books.Posting;
 import dev.rensa.wallet.fixture.TestDatabase;
 import dev.rensa.wallet.key.Wallet;
 import dev.rensa.wallet.key.WalletId;

@@ -1,4 +1,6 @@
-package dev.rensa.wallet.books;
+package dev.rensa.service.books;
+
+import dev.rensa.protocol.transaction.Leg;
 
 import dev.rensa.protocol.asset.AssetId;
 import dev.rensa.protocol.asset.Day;
@@ -24,11 +26,16 @@ public record BookKey(PublicKey account, @Nullable AssetId asset, Day lastDay) i
         return ORDER.compare(this, other);
     }
 
-    static BookKey ofCoins(PublicKey account) {
+    public static BookKey ofCoins(PublicKey account) {
         return new BookKey(account, null, Day.NEVER);
     }
 
-    static BookKey of(LotKey lot) {
+    /** The book from which a side of a hold is paid, or into which it is paid. */
+    public static BookKey of(PublicKey account, Leg leg) {
+        return new BookKey(account, leg.isCoins() ? null : leg.asset(), leg.lastDay());
+    }
+
+    public static BookKey of(LotKey lot) {
         return new BookKey(lot.holder(), lot.asset(), lot.lastDay());
     }
 }

@@ -1,4 +1,4 @@
-package dev.rensa.wallet.books;
+package dev.rensa.service.books;
 
 import java.util.List;
 import java.util.Locale;
@@ -16,13 +16,13 @@ public enum EntryKind {
     TRANSFER(6),
     REDEEM(7),
     RECLAIM(8),
-    /** What was left of a lot at the end of its last day. */
+    /** What was left of a lot at the end of its last day, or has returned to it later from a hold. */
     EXPIRY(9),
     REFUND(10),
     REVOKE(11),
     /** What the account has reserved for a payee. */
     HOLD(12),
-    /** What the account has taken from a hold as its payee. */
+    /** What a payee has taken from a hold. The payee gains it, and the payer no longer has it on hold. */
     TAKE(13),
     /** What has returned from a hold: all of it, or what the payee has left. */
     RELEASE(14),
@@ -44,6 +44,11 @@ public enum EntryKind {
     /** The value in the database. */
     public int number() {
         return number;
+    }
+
+    /** Whether the amount only moves between what an account can spend and what it has on hold. */
+    public boolean staysWithOwner() {
+        return this == HOLD || this == RELEASE;
     }
 
     /** The name in the API. */
