@@ -10,9 +10,11 @@ import dev.rensa.protocol.money.Amount;
 import dev.rensa.protocol.transaction.AssetOperation;
 import dev.rensa.protocol.transaction.AssetTransaction;
 import dev.rensa.protocol.transaction.CoinTransaction;
+import dev.rensa.protocol.transaction.HoldOperation.Take;
 import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.wallet.asset.ReceivedAssets;
 import dev.rensa.wallet.key.Account;
+import dev.rensa.wallet.received.HoldIncome.Origin;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -98,7 +100,7 @@ public final class IncomeReader {
                             .map(owners::get)
                             .filter(Objects::nonNull)
                             .forEach(account -> received.add(ReceivedPayment.payment(network, account, coin, place)));
-                case AssetTransaction assets ->
+                case AssetTransaction assets -> {
                     ReceivedAssets.byAccount(assets).forEach((key, operations) -> {
                         Account account = owners.get(key);
                         if (account != null) {
@@ -106,8 +108,25 @@ public final class IncomeReader {
                                     network, account, assets.sender(), assets(assets, operations), place));
                         }
                     });
+                    Account taker = owners.get(assets.sender());
+                    if (taker != null) {
+                        received.addAll(takenCoins(assets, taker, place));
+                    }
+                }
             }
         }
+    }
+
+    private List<ReceivedPayment> takenCoins(AssetTransaction transaction, Account payee, ReceivedPayment.Place place) {
+        List<Take> takes = HoldIncome.takesOfCoins(transaction.operations());
+        if (takes.isEmpty()) {
+            return List.of();
+        }
+        Origin origin = store.isWatchOnly(payee.wallet()) ? Origin.WATCHED_TAKE : Origin.TAKE;
+        return takes.stream()
+                .map(take -> ReceivedPayment.taken(
+                        network, payee, take, new HoldIncome(origin, transaction.id(), take.terms().id()), place))
+                .toList();
     }
 
     private ReceivedAssets assets(AssetTransaction transaction, List<AssetOperation> operations) {
@@ -133,7 +152,11 @@ public final class IncomeReader {
     private static Set<PublicKey> recipients(Transaction transaction) {
         return switch (transaction) {
             case CoinTransaction coin -> coin.recipient().equals(coin.sender()) ? Set.of() : Set.of(coin.recipient());
-            case AssetTransaction assets -> ReceivedAssets.byAccount(assets).keySet();
+            case AssetTransaction assets -> {
+                Set<PublicKey> paid = new LinkedHashSet<>(ReceivedAssets.byAccount(assets).keySet());
+                HoldIncome.takesOfCoins(assets.operations()).forEach(take -> paid.add(take.terms().payee()));
+                yield paid;
+            }
         };
     }
 }

@@ -46,6 +46,11 @@ public final class ReceivedStore {
                 .collect(Collectors.toMap(Account::key, Function.identity()));
     }
 
+    /** Whether the wallet has no keys here, so that others sign its transactions. */
+    boolean isWatchOnly(WalletId wallet) {
+        return database.number("SELECT 1 FROM wallet_secret WHERE wallet_id = ?", wallet.value()) == 0;
+    }
+
     /** The search through older blocks that is under way, if one is. */
     public Optional<SearchProgress> search(BlockHash network) {
         return database.first(

@@ -7,6 +7,10 @@
 ///
 /// **Payments and transfers share one sequence of events**, so one cursor, one stream and one webhook report
 /// both.
+///
+/// **Coins that a take pays are received coins, and one listener hears of them once.** The take is an event too: a
+/// transfer of the payee, and a received operation of the payer. A listener that selects this event credits the coins
+/// from it, and a transfer has no id by which it could recognise them. So it gets no event `received` for them.
 @NullMarked
 package dev.rensa.wallet.received;
 

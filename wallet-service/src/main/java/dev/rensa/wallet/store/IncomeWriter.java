@@ -3,6 +3,8 @@ package dev.rensa.wallet.store;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.Hash;
 import dev.rensa.service.database.Sql;
+import dev.rensa.wallet.received.HoldIncome;
+import dev.rensa.wallet.received.HoldIncome.Origin;
 import dev.rensa.wallet.received.Income;
 import dev.rensa.wallet.received.ReceivedPayment;
 import dev.rensa.wallet.received.ReceivedState;
@@ -19,10 +21,12 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Writes received payments and their events in the transaction that writes the blocks. */
 final class IncomeWriter {
-    private static final String SELECT_STEP = "SELECT id, asset, " + ReceivedStep.COLUMNS + " FROM received";
+    private static final String SELECT_STEP = "SELECT id, asset, hold_origin, " + ReceivedStep.COLUMNS + " FROM received";
     private static final String UPDATE = "UPDATE received SET " + ReceivedStep.COLUMNS.replace(",", " = ?,") + " = ?";
 
     private final Sql sql;
@@ -103,6 +107,9 @@ final class IncomeWriter {
             ReceivedRows.insert(sql, chunk);
         }
         update(UPDATE + ", chain = 0", minedAgain);
+        if (!known.isEmpty()) {
+            ReceivedRows.markPrices(sql, income.payments());
+        }
     }
 
     /** The last steps of those payments that are stored already. */
@@ -130,7 +137,8 @@ final class IncomeWriter {
                     row -> event(
                             Hash.of(row.getBytes("id")),
                             ReceivedStep.read(row).next(state),
-                            row.getBytes("asset") != null),
+                            row.getBytes("asset") != null,
+                            ReceivedRows.origin(row)),
                     network,
                     height,
                     parameters);
@@ -152,15 +160,23 @@ final class IncomeWriter {
     }
 
     private LogEntry.Received event(ReceivedPayment payment, int orphanings) {
-        return event(payment.id(), ReceivedStep.of(payment, orphanings), payment.assets() != null);
+        HoldIncome from = payment.fromHold();
+        return event(payment.id(), ReceivedStep.of(payment, orphanings), payment.assets() != null, from == null ? null : from.origin());
     }
 
-    private LogEntry.Received event(Hash id, ReceivedStep step, boolean ofAssets) {
-        return new LogEntry.Received(network, id, step, income.atMillis(), ofAssets, false);
+    private LogEntry.Received event(Hash id, ReceivedStep step, boolean ofAssets, @Nullable Origin origin) {
+        return new LogEntry.Received(network, id, step, income.atMillis(), ofAssets, false, origin);
     }
 
     private void announce() throws SQLException {
-        EventLog.append(sql, events);
+        EventLog.append(sql, events.stream().flatMap(this::withPrice).toList());
         events.clear();
+    }
+
+    /** The step of a price is two events: one for its operations, and one for its coins. */
+    private Stream<LogEntry> withPrice(LogEntry entry) {
+        return entry instanceof LogEntry.Received it && it.origin() == Origin.PRICE
+                ? Stream.of(event(it.id(), it.step(), true, null), event(it.id(), it.step(), false, Origin.PRICE))
+                : Stream.of(entry);
     }
 }

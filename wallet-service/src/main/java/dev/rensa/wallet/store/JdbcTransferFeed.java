@@ -8,6 +8,7 @@ import dev.rensa.wallet.store.record.LogEntry;
 import dev.rensa.wallet.transfer.DivergenceNotice;
 import dev.rensa.wallet.transfer.Notice;
 import dev.rensa.wallet.transfer.NoticeType;
+import dev.rensa.wallet.transfer.ReceivedNotice;
 import dev.rensa.wallet.transfer.TransferFeed;
 import dev.rensa.wallet.transfer.TransferId;
 import jakarta.inject.Singleton;
@@ -99,6 +100,9 @@ public final class JdbcTransferFeed implements TransferFeed {
     private static boolean wants(Filter filter, LogEntry entry) {
         TransferId only = filter.transfer();
         if (only != null && !(entry instanceof LogEntry.Sent sent && sent.id().equals(only))) {
+            return false;
+        }
+        if (entry instanceof LogEntry.Received received && ReceivedNotice.isToldByTake(received.origin(), filter.types())) {
             return false;
         }
         return filter.types().isEmpty()

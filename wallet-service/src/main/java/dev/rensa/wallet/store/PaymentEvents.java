@@ -172,7 +172,8 @@ final class PaymentEvents {
                 String name = entry.hasTimedId()
                         ? name(entry.id().toHex(), step.version(), entry.atMillis())
                         : name(entry.id().toHex(), step.state().code(), repeats(step));
-                notices.add(new ReceivedNotice(each.getKey(), entry.atMillis(), payment, name));
+                ReceivedPayment told = entry.origin() == null ? payment : payment.asCoins();
+                notices.add(new ReceivedNotice(each.getKey(), entry.atMillis(), told, name));
             }
         }
         return notices;

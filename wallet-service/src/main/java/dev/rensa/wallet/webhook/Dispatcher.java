@@ -9,6 +9,7 @@ import dev.rensa.wallet.key.SealedTexts;
 import dev.rensa.wallet.key.VaultException;
 import dev.rensa.wallet.key.VaultLockedException;
 import dev.rensa.wallet.transfer.Notice;
+import dev.rensa.wallet.transfer.ReceivedNotice;
 import dev.rensa.wallet.transfer.TransferFeed;
 import java.net.URI;
 import java.time.Clock;
@@ -103,8 +104,9 @@ public final class Dispatcher {
         task.run(() -> {
             Map<String, Wait> oldest = new HashMap<>();
             Map<String, Long> events = new HashMap<>();
-            for (Webhook webhook : store.list()) {
-                long planned = plan(webhook);
+            List<Webhook> all = store.list();
+            for (Webhook webhook : all) {
+                long planned = plan(webhook, all);
                 for (Delivery first : store.list(webhook.id(), Delivery.WAITING, 0, 1)) {
                     long earlier = watched.getOrDefault(webhook.id(), 0L);
                     long event = earlier >= first.sequence() ? earlier : Math.max(first.sequence(), planned);
@@ -165,7 +167,7 @@ public final class Dispatcher {
     }
 
     /** Returns the number of the last event that it has considered. */
-    private long plan(Webhook webhook) {
+    private long plan(Webhook webhook, List<Webhook> all) {
         if (feed.last() <= webhook.position()) {
             return webhook.position();
         }
@@ -175,9 +177,22 @@ public final class Dispatcher {
         }
         TransferFeed.Page page = feed.after(webhook.position(), webhook.filter(), Math.min(room, 1000));
         if (page.upTo() > webhook.position()) {
-            store.plan(webhook, page.notices().stream().map(Notice::sequence).toList(), page.upTo(), clock.millis());
+            List<Long> wanted = page.notices().stream()
+                    .filter(notice -> !isToldByAnother(notice, webhook, all))
+                    .map(Notice::sequence)
+                    .toList();
+            store.plan(webhook, wanted, page.upTo(), clock.millis());
         }
         return page.upTo();
+    }
+
+    /** The types of a webhook cannot change, so one receiver can have a second webhook for the steps of holds. */
+    private static boolean isToldByAnother(Notice notice, Webhook webhook, List<Webhook> all) {
+        return notice instanceof ReceivedNotice coins
+                && all.stream()
+                        .filter(other -> coins.isToldByTake(other.types()))
+                        .filter(other -> other.url().equals(webhook.url()) && other.createdAtMillis() <= coins.atMillis())
+                        .anyMatch(other -> other.wallet() == null || coins.payment().wallet().equals(other.wallet()));
     }
 
     private boolean isBackingOff(Webhook webhook) {

@@ -94,6 +94,13 @@ class HoldsApiTest {
         refused(given().get("/wallets/" + hotel + "/holds/" + id).then(), 404, "unknown-hold");
         assertThat(rows(cafe, "")).endsWith("hold -3", "release 0.6");
         assertThat(rows(hotel, "")).containsExactly("take 2.4");
+        Map<String, Object> taken = get("/wallets/" + hotel + "/received").getMap("received[0]");
+        assertThat(taken)
+                .containsAllEntriesOf(Map.of("kind", "payment", "coins", "2.4", "sender", address(cafe), "hold", id))
+                .containsEntry("memo", "booking 4711")
+                .containsEntry("transactionId", take.getString("transactionId"));
+        assertThat(get("/wallets/" + hotel + "/received/" + taken.get("id")).getString("coins"))
+                .isEqualTo("2.4");
     }
 
     @Test
@@ -115,6 +122,13 @@ class HoldsApiTest {
         assertThat(rows(cafe, "?asset=" + points)).endsWith("hold -90", "hold -200");
         assertThat(rows(hotel, "")).containsExactly("price -2");
         assertThat(rows(hotel, "?asset=" + points)).containsExactly("take 90");
+        Map<String, Object> price = get("/wallets/" + cafe + "/received").getMap("received[0]");
+        assertThat(price)
+                .containsAllEntriesOf(Map.of("kind", "payment", "coins", "2", "sender", address(hotel), "hold", id))
+                .doesNotContainKey("operations");
+        JsonPath whole = get("/wallets/" + cafe + "/received/" + price.get("id"));
+        assertThat(whole.getString("coins")).isEqualTo("2");
+        assertThat(whole.getString("operations[0].kind")).isEqualTo("take");
     }
 
     @Test

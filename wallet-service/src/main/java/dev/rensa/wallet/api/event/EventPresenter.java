@@ -58,7 +58,8 @@ public final class EventPresenter {
                 payment.blockAtMillis(),
                 ReceivedPresenter.transactionId(payment),
                 received.operations(payment),
-                payment.requestId());
+                payment.requestId(),
+                ReceivedPresenter.hold(payment));
     }
 
     private EventViews.TransferStepView step(TransferNotice notice) {

@@ -53,7 +53,8 @@ public final class EventViews {
             long blockAtMillis,
             @Nullable String transactionId,
             @Nullable List<AssetViews.WalletOperationView> operations,
-            @Nullable String requestId)
+            @Nullable String requestId,
+            @Nullable String hold)
             implements WalletEvent {}
 
     /** An immutable event of a transfer. {@code GET /transfers/{id}} returns the current state. */

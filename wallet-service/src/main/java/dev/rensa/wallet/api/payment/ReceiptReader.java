@@ -7,7 +7,6 @@ import dev.rensa.protocol.verdict.RejectionReason;
 import dev.rensa.service.http.ProblemException;
 import dev.rensa.service.node.NodeRefusalException;
 import dev.rensa.service.node.NodeUnavailableException;
-import dev.rensa.wallet.asset.ReceivedAssets;
 import dev.rensa.wallet.node.Node;
 import dev.rensa.wallet.node.Nodes;
 import dev.rensa.wallet.problem.WalletProblem;
@@ -44,8 +43,8 @@ public class ReceiptReader {
             throw new ProblemException(
                     WalletProblem.NO_RECEIPT, "only a final transaction of the present chain has a receipt");
         }
-        ReceivedAssets assets = payment.assets();
-        return of(assets == null ? TransactionId.of(payment.id().toBytes()) : assets.transaction());
+        TransactionId paid = payment.transaction();
+        return of(paid == null ? TransactionId.of(payment.id().toBytes()) : paid);
     }
 
     ReceiptDocument of(TransactionId id) {

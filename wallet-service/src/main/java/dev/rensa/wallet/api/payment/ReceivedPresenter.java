@@ -1,10 +1,12 @@
 package dev.rensa.wallet.api.payment;
 
 import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.protocol.crypto.TransactionId;
 import dev.rensa.wallet.api.asset.AssetViews;
 import dev.rensa.wallet.api.asset.OperationPresenter;
 import dev.rensa.wallet.api.common.Presenter;
 import dev.rensa.wallet.asset.ReceivedAssets;
+import dev.rensa.wallet.received.HoldIncome;
 import dev.rensa.wallet.received.ReceivedPayment;
 import dev.rensa.wallet.received.ReceivedState;
 import jakarta.inject.Singleton;
@@ -22,6 +24,15 @@ public final class ReceivedPresenter {
     }
 
     public ReceivedViews.ReceivedView received(ReceivedPayment payment) {
+        return view(payment, payment);
+    }
+
+    /** A price has one id for its coins and for its operations, so the answer for that id has both. */
+    ReceivedViews.ReceivedView byId(ReceivedPayment payment) {
+        return view(payment, payment.asCoins());
+    }
+
+    private ReceivedViews.ReceivedView view(ReceivedPayment payment, ReceivedPayment coins) {
         PublicKey sender = payment.sender();
         boolean isReward = payment.kind() == ReceivedPayment.Kind.REWARD;
         return new ReceivedViews.ReceivedView(
@@ -32,8 +43,8 @@ public final class ReceivedPresenter {
                 payment.network().toHex(),
                 presenter.address(payment.recipient()),
                 sender == null ? null : presenter.address(sender),
-                payment.amount().mon(),
-                payment.amount().toCoins(),
+                coins.amount().mon(),
+                coins.amount().toCoins(),
                 payment.memo(),
                 payment.state().code(),
                 payment.isOfFormerChain(),
@@ -46,7 +57,8 @@ public final class ReceivedPresenter {
                 payment.blockAtMillis(),
                 transactionId(payment),
                 operations(payment),
-                payment.requestId());
+                payment.requestId(),
+                hold(coins));
     }
 
     public @Nullable List<AssetViews.WalletOperationView> operations(ReceivedPayment payment) {
@@ -59,7 +71,13 @@ public final class ReceivedPresenter {
     }
 
     public static @Nullable String transactionId(ReceivedPayment payment) {
-        ReceivedAssets assets = payment.assets();
-        return assets == null ? null : assets.transaction().toHex();
+        TransactionId id = payment.transaction();
+        return id == null ? null : id.toHex();
+    }
+
+    /** Operations name their holds themselves. */
+    public static @Nullable String hold(ReceivedPayment payment) {
+        HoldIncome from = payment.fromHold();
+        return from == null || payment.hasPrice() ? null : from.hold().toHex();
     }
 }

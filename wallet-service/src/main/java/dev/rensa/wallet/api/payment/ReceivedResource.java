@@ -56,7 +56,7 @@ public class ReceivedResource {
     @Compressed
     @Operation(
             summary = "Lists a wallet's received payments on the current network, highest block first",
-            description = "Lists payments and mining rewards since the account was added. `account` selects one "
+            description = "Lists payments, coins from holds and mining rewards since the account was added. `account` selects one "
                     + "account. Self-payments are omitted. If its block is abandoned, a payment is undone and"
                     + " has the state `orphaned`. It is `mined` again when another block includes it.")
     @APIResponse(responseCode = "200", description = "A page")
@@ -85,13 +85,13 @@ public class ReceivedResource {
     @GET
     @Compressed
     @Path("{paymentId}")
-    @Operation(summary = "Returns a received payment by transaction id, or a reward by block hash")
+    @Operation(summary = "Returns a received payment by the id that lists and events show")
     @APIResponse(responseCode = "200", description = "The payment")
     @APIResponse(responseCode = "404", description = "unknown-wallet or unknown-payment")
     @RecoveryNeeds(NOT_FOUND)
     public ReceivedViews.ReceivedView getReceived(
             @PathParam("id") String id, @PathParam("paymentId") String paymentId) {
         Wallet wallet = lookup.wallet(id);
-        return presenter.received(pages.findReceived(List.of(wallet.id().value()), paymentId));
+        return presenter.byId(pages.findReceived(List.of(wallet.id().value()), paymentId));
     }
 }

@@ -46,7 +46,8 @@ public final class ReceivedViews {
             @Schema(examples = "1767225600000") long atMillis,
             @Nullable String transactionId,
             @Nullable List<AssetViews.WalletOperationView> operations,
-            @Nullable String requestId) {}
+            @Nullable String requestId,
+            @Nullable String hold) {}
 
     /** The search through older blocks. */
     @JsonInclude(JsonInclude.Include.NON_NULL)

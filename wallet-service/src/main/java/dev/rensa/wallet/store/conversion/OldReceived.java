@@ -85,6 +85,7 @@ final class OldReceived {
                 row.integer("version"),
                 row.integer("chain"),
                 row.parsed("operations", text -> AssetColumns.received(AssetColumns.bytes(text))),
-                row.optionalText("request_id"));
+                row.optionalText("request_id"),
+                null);
     }
 }

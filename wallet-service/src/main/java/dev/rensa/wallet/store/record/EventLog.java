@@ -5,6 +5,7 @@ import dev.rensa.protocol.codec.ByteWriter;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.Hash;
 import dev.rensa.service.database.Sql;
+import dev.rensa.wallet.received.HoldIncome.Origin;
 import dev.rensa.wallet.received.ReceivedState;
 import dev.rensa.wallet.transfer.TransferState;
 import java.sql.SQLException;
@@ -15,6 +16,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The table {@code event_log}, which gives the steps of payments their event numbers. A commit writes one compressed
@@ -32,6 +34,12 @@ public final class EventLog {
     private static final int RECEIVED = 1;
     private static final int OF_ASSETS = 2;
     private static final int TIMED_ID = 4;
+
+    /** The two highest bits of the flags: 0, or one more than the position in {@link #ORIGINS}. */
+    private static final int ORIGIN_SHIFT = 6;
+
+    private static final List<Origin> ORIGINS = List.of(Origin.TAKE, Origin.WATCHED_TAKE, Origin.PRICE);
+
     private static final int ID_BYTES = 16;
     private static final int EXPECTED_ENTRY_BYTES = 64;
 
@@ -123,10 +131,12 @@ public final class EventLog {
             }
             case LogEntry.Received received -> {
                 ReceivedStep step = received.step();
-                Fields.writeText(out.writeU8(flags | RECEIVED), step.state().code());
+                Origin origin = received.origin();
+                int originBits = origin == null ? 0 : (ORIGINS.indexOf(origin) + 1) << ORIGIN_SHIFT;
+                Fields.writeText(out.writeU8(flags | RECEIVED | originBits), step.state().code());
                 Fields.writeNumber(out, step.version());
                 Fields.writeNumber(out, received.atMillis());
-                out.writeFixed(received.network()).writeFixed(step.block());
+                out.writeFixed(masked(received.network(), origin)).writeFixed(step.block());
                 Fields.writeNumber(out, step.blockAtMillis());
                 Fields.writeNumber(out, step.height());
                 Fields.writeNumber(out, step.orphanings());
@@ -151,7 +161,8 @@ public final class EventLog {
                     hasTimedId);
         }
         long atMillis = Fields.readNumber(in);
-        BlockHash network = BlockHash.of(Fields.readHash(in));
+        Origin origin = flags >>> ORIGIN_SHIFT == 0 ? null : ORIGINS.get((flags >>> ORIGIN_SHIFT) - 1);
+        BlockHash network = masked(BlockHash.of(Fields.readHash(in)), origin);
         BlockHash block = BlockHash.of(Fields.readHash(in));
         long blockAtMillis = Fields.readNumber(in);
         long height = Fields.readNumber(in);
@@ -159,6 +170,19 @@ public final class EventLog {
         int position = Fields.readInt(in) - 1;
         ReceivedStep step = new ReceivedStep(
                 ReceivedState.ofCode(state), version, orphanings, height, position, block, blockAtMillis);
-        return new LogEntry.Received(network, Hash.of(Fields.readHash(in)), step, atMillis, ofAssets, hasTimedId);
+        return new LogEntry.Received(network, Hash.of(Fields.readHash(in)), step, atMillis, ofAssets, hasTimedId, origin);
+    }
+
+    /**
+     * Inverts the first byte of the network for coins from a hold, and so restores it too. Release 0.8 would announce
+     * them also to a listener that credits their take, but it skips an entry whose network is not its payment's.
+     */
+    private static BlockHash masked(BlockHash network, @Nullable Origin origin) {
+        if (origin == null) {
+            return network;
+        }
+        byte[] bytes = network.toBytes();
+        bytes[0] = (byte) ~bytes[0];
+        return BlockHash.of(bytes);
     }
 }

@@ -3,10 +3,12 @@ package dev.rensa.wallet.store.record;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.Hash;
 import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.protocol.crypto.TransactionId;
 import dev.rensa.protocol.money.Amount;
 import dev.rensa.service.database.Sql;
 import dev.rensa.wallet.asset.ReceivedAssets;
 import dev.rensa.wallet.key.WalletId;
+import dev.rensa.wallet.received.HoldIncome;
 import dev.rensa.wallet.received.ReceivedPayment;
 import java.sql.JDBCType;
 import java.sql.ResultSet;
@@ -19,9 +21,11 @@ import org.jspecify.annotations.Nullable;
 
 /** Inserts and reads the rows of the table {@code received}. The counterparty is the sender. */
 public final class ReceivedRows {
+    private static final String HOLD_COLUMNS = "hold_origin, hold_id, hold_transaction";
+
     private static final String COLUMNS =
             "id, wallet_id, account_index, recipient, amount, operations, request_id, chain, " + PaymentTerms.COLUMNS
-                    + ", " + ReceivedStep.COLUMNS;
+                    + ", " + ReceivedStep.COLUMNS + ", " + HOLD_COLUMNS;
 
     /** The columns that {@link #read} needs. */
     public static final String SELECTED = COLUMNS + ", " + NetworkNumbers.HASH + " AS network_hash";
@@ -62,9 +66,38 @@ public final class ReceivedRows {
                     payment.chain(),
                     terms.values(),
                     ReceivedStep.of(payment, 0).values(),
+                    holdValues(payment.fromHold()),
                     networks.get(payment.network()));
         });
         PaymentTerms.insertFurther(sql, writer, "received", furtherTerms);
+    }
+
+    /** Marks the prices among stored payments. Release 0.8 has stored them without the mark. */
+    public static void markPrices(Sql sql, List<ReceivedPayment> payments) throws SQLException {
+        sql.batch(
+                "UPDATE received SET " + HOLD_COLUMNS.replace(",", " = ?,") + " = ?" + BY_ID + " = ?",
+                payments.stream().filter(ReceivedPayment::hasPrice).toList(),
+                payment -> Sql.values(holdValues(payment.fromHold()), payment.network(), payment.id()));
+    }
+
+    private static List<Object> holdValues(@Nullable HoldIncome from) {
+        return List.of(
+                Sql.typed(from == null ? null : from.origin().code(), JDBCType.VARCHAR),
+                Sql.typed(from == null ? null : from.hold().toBytes(), JDBCType.BINARY),
+                Sql.typed(from == null ? null : from.transaction().toBytes(), JDBCType.BINARY));
+    }
+
+    /** Reads the column {@code hold_origin}. */
+    public static HoldIncome.@Nullable Origin origin(ResultSet row) throws SQLException {
+        String code = row.getString("hold_origin");
+        return code == null ? null : HoldIncome.Origin.ofCode(code);
+    }
+
+    private static @Nullable HoldIncome fromHold(ResultSet row) throws SQLException {
+        HoldIncome.Origin origin = origin(row);
+        return origin == null
+                ? null
+                : new HoldIncome(origin, TransactionId.of(row.getBytes("hold_transaction")), Hash.of(row.getBytes("hold_id")));
     }
 
     public static ReceivedPayment read(ResultSet row) throws SQLException {
@@ -100,6 +133,7 @@ public final class ReceivedRows {
                         ? null
                         : AssetColumns.received(
                                 Compression.expand(operations, PaymentTerms.dictionary(recipient, row))),
-                request == null ? null : HexFormat.of().formatHex(request));
+                request == null ? null : HexFormat.of().formatHex(request),
+                fromHold(row));
     }
 }

@@ -61,7 +61,7 @@ public final class IndexReader {
         require.accept(SearchTerm.MEMO, filter.memo());
         require.accept(SearchTerm.COUNTERPARTY, filter.counterparty());
         require.accept(SearchTerm.ASSET, filter.assets().asset());
-        return filter.assets().withAssets() ? where : where.and(table + ".asset IS NULL");
+        return where;
     }
 
     boolean hasFew(String from, Conditions where) throws SQLException {

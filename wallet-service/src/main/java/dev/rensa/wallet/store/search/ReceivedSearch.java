@@ -52,7 +52,7 @@ public final class ReceivedSearch {
         this.before = before;
     }
 
-    /** The latest payments first. */
+    /** The latest payments first. A list with assets shows a price as its operation, and a list of coins as coins. */
     public List<ReceivedPayment> page(int limit) throws SQLException {
         NavigableSet<ReceivedPayment> page = new TreeSet<>(ORDER.reversed());
         page.addAll(read(ids(limit)));
@@ -60,7 +60,10 @@ public final class ReceivedSearch {
         if (marked.isPresent()) {
             page.addAll(showing(marked.get(), limit));
         }
-        return page.stream().limit(limit).toList();
+        return page.stream()
+                .limit(limit)
+                .map(payment -> filter.assets().withAssets() ? payment : payment.asCoins())
+                .toList();
     }
 
     /** The latest payments whose memos match without their marks. There can be more than the limit. */
@@ -221,7 +224,7 @@ public final class ReceivedSearch {
     private List<Source> byTerm(SearchTerm term, Object value) {
         Source rows = payments("received_by_" + term.column(), IndexReader.indexed(term, value));
         Source further = terms(new Conditions().and("term = ? AND id = payment", term.of(value)));
-        return filter.assets().withAssets() ? List.of(rows, further) : List.of(rows);
+        return List.of(rows, further);
     }
 
     /** An index is read between one upper and one lower bound. */
@@ -242,6 +245,9 @@ public final class ReceivedSearch {
     }
 
     private Conditions withFilters(Conditions where, PaymentFilter wanted) {
+        if (!wanted.assets().withAssets()) {
+            where.and("(received.asset IS NULL OR hold_origin IS NOT NULL)");
+        }
         return IndexReader.matching(inPeriod(where), TABLE, wanted)
                 .ifGiven("recipient = ?", account)
                 .ifGiven("state = ?", filter.state());

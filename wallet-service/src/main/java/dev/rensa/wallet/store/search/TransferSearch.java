@@ -248,6 +248,9 @@ public final class TransferSearch {
 
     private Conditions withFilters(Conditions where, PaymentFilter wanted) {
         IndexReader.matching(where, "sent", wanted);
+        if (!wanted.assets().withAssets()) {
+            where.and("sent.asset IS NULL");
+        }
         if (isForLost()) {
             where.and(
                     "(reason_code = ? OR (" + TransferRows.OPEN + " AND " + LostRows.WAS_FINAL + "))",

@@ -5,6 +5,7 @@ import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.Sha256;
 import dev.rensa.protocol.crypto.TransactionId;
 import dev.rensa.protocol.transaction.Transaction;
+import dev.rensa.wallet.received.HoldIncome;
 import dev.rensa.wallet.received.ReceivedPayment;
 import dev.rensa.wallet.transfer.ChainStore;
 import dev.rensa.wallet.transfer.Transfer;
@@ -81,6 +82,11 @@ final class RequestIds {
                 Objects.requireNonNull(request.mark()).toHex(),
                 request.hash(),
                 payment.recipient().toHex());
+        HoldIncome from = payment.fromHold();
+        if (from != null && !payment.hasPrice()) {
+            // One request can take several holds.
+            text += "\n" + from.hold().toHex();
+        }
         return HexFormat.of().formatHex(Sha256.taggedHash(TAG, text.getBytes(StandardCharsets.UTF_8)), 0, BYTES);
     }
 }

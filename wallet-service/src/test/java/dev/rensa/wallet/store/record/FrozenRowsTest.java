@@ -117,6 +117,7 @@ class FrozenRowsTest {
                 5,
                 0,
                 ofAssets ? assets : null,
+                null,
                 null);
     }
 

@@ -156,6 +156,7 @@ final class SearchRows {
                 1,
                 0,
                 assets,
+                null,
                 null);
     }
 
