@@ -125,7 +125,11 @@ public final class IncomeReader {
         Origin origin = store.isWatchOnly(payee.wallet()) ? Origin.WATCHED_TAKE : Origin.TAKE;
         return takes.stream()
                 .map(take -> ReceivedPayment.taken(
-                        network, payee, take, new HoldIncome(origin, transaction.id(), take.terms().id()), place))
+                        network,
+                        payee,
+                        take,
+                        new HoldIncome(origin, transaction.id(), take.terms().id()),
+                        place))
                 .toList();
     }
 
@@ -153,8 +157,10 @@ public final class IncomeReader {
         return switch (transaction) {
             case CoinTransaction coin -> coin.recipient().equals(coin.sender()) ? Set.of() : Set.of(coin.recipient());
             case AssetTransaction assets -> {
-                Set<PublicKey> paid = new LinkedHashSet<>(ReceivedAssets.byAccount(assets).keySet());
-                HoldIncome.takesOfCoins(assets.operations()).forEach(take -> paid.add(take.terms().payee()));
+                Set<PublicKey> paid =
+                        new LinkedHashSet<>(ReceivedAssets.byAccount(assets).keySet());
+                HoldIncome.takesOfCoins(assets.operations())
+                        .forEach(take -> paid.add(take.terms().payee()));
                 yield paid;
             }
         };

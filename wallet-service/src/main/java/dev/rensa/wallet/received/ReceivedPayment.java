@@ -138,10 +138,28 @@ public record ReceivedPayment(
             return this;
         }
         List<HoldTerms> offers = HoldIncome.pricedInCoins(assets.operations());
-        Amount price = Amount.ofMon(offers.stream().mapToLong(terms -> terms.price().amount()).sum());
-        return new ReceivedPayment(network, id, Kind.PAYMENT, wallet, account, recipient, sender, price,
-                storable(offers.getFirst().memo()), height, position, block, blockAtMillis, state, version, chain, null,
-                requestId, fromHold);
+        Amount price = Amount.ofMon(
+                offers.stream().mapToLong(terms -> terms.price().amount()).sum());
+        return new ReceivedPayment(
+                network,
+                id,
+                Kind.PAYMENT,
+                wallet,
+                account,
+                recipient,
+                sender,
+                price,
+                storable(offers.getFirst().memo()),
+                height,
+                position,
+                block,
+                blockAtMillis,
+                state,
+                version,
+                chain,
+                null,
+                requestId,
+                fromHold);
     }
 
     /** The id of its transaction, if that is not its own id. */
@@ -160,7 +178,8 @@ public record ReceivedPayment(
     static ReceivedPayment taken(BlockHash network, Account payee, Take take, HoldIncome from, Place place) {
         HoldTerms terms = take.terms();
         Amount amount = Amount.ofMon(take.amount());
-        return seen(network, from.idOfTake(), Kind.PAYMENT, payee, terms.payer(), amount, terms.memo(), place, null, from);
+        return seen(
+                network, from.idOfTake(), Kind.PAYMENT, payee, terms.payer(), amount, terms.memo(), place, null, from);
     }
 
     static ReceivedPayment assets(

@@ -26,7 +26,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Writes received payments and their events in the transaction that writes the blocks. */
 final class IncomeWriter {
-    private static final String SELECT_STEP = "SELECT id, asset, hold_origin, " + ReceivedStep.COLUMNS + " FROM received";
+    private static final String SELECT_STEP =
+            "SELECT id, asset, hold_origin, " + ReceivedStep.COLUMNS + " FROM received";
     private static final String UPDATE = "UPDATE received SET " + ReceivedStep.COLUMNS.replace(",", " = ?,") + " = ?";
 
     private final Sql sql;
@@ -161,7 +162,11 @@ final class IncomeWriter {
 
     private LogEntry.Received event(ReceivedPayment payment, int orphanings) {
         HoldIncome from = payment.fromHold();
-        return event(payment.id(), ReceivedStep.of(payment, orphanings), payment.assets() != null, from == null ? null : from.origin());
+        return event(
+                payment.id(),
+                ReceivedStep.of(payment, orphanings),
+                payment.assets() != null,
+                from == null ? null : from.origin());
     }
 
     private LogEntry.Received event(Hash id, ReceivedStep step, boolean ofAssets, @Nullable Origin origin) {

@@ -102,7 +102,8 @@ public final class JdbcTransferFeed implements TransferFeed {
         if (only != null && !(entry instanceof LogEntry.Sent sent && sent.id().equals(only))) {
             return false;
         }
-        if (entry instanceof LogEntry.Received received && ReceivedNotice.isToldByTake(received.origin(), filter.types())) {
+        if (entry instanceof LogEntry.Received received
+                && ReceivedNotice.isToldByTake(received.origin(), filter.types())) {
             return false;
         }
         return filter.types().isEmpty()

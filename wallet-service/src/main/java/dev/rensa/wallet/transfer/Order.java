@@ -154,6 +154,11 @@ public sealed interface Order {
             return new Assets(operations, newFee, memo);
         }
 
+        /** Whether it reserves coins in a hold, or pays a price in coins. Lists of coins show such a request. */
+        public boolean spendsCoins() {
+            return AssetBody.coinsSpentBy(operations.requested()) > 0;
+        }
+
         public Assets withOperations(OperationList others) {
             return new Assets(others, fee, memo);
         }

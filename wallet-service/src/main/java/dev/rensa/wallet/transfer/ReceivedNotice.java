@@ -1,5 +1,6 @@
 package dev.rensa.wallet.transfer;
 
+import dev.rensa.wallet.key.WalletId;
 import dev.rensa.wallet.received.HoldIncome;
 import dev.rensa.wallet.received.ReceivedPayment;
 import java.util.Set;
@@ -16,6 +17,10 @@ public record ReceivedNotice(long sequence, long atMillis, ReceivedPayment payme
     @Override
     public NoticeType type() {
         return NoticeType.of(payment.state(), payment.assets() != null);
+    }
+
+    public WalletId wallet() {
+        return payment.wallet();
     }
 
     /** Whether it announces coins that a listener to these types credits from the event of their take. */

@@ -191,8 +191,10 @@ public final class Dispatcher {
         return notice instanceof ReceivedNotice coins
                 && all.stream()
                         .filter(other -> coins.isToldByTake(other.types()))
-                        .filter(other -> other.url().equals(webhook.url()) && other.createdAtMillis() <= coins.atMillis())
-                        .anyMatch(other -> other.wallet() == null || coins.payment().wallet().equals(other.wallet()));
+                        .filter(other ->
+                                other.url().equals(webhook.url()) && other.createdAtMillis() <= coins.atMillis())
+                        .anyMatch(other ->
+                                other.wallet() == null || coins.wallet().equals(other.wallet()));
     }
 
     private boolean isBackingOff(Webhook webhook) {

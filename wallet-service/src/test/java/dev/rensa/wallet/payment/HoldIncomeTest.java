@@ -130,6 +130,19 @@ class HoldIncomeTest {
                 .isEqualTo(isCoins ? List.of(tuple(all.getFirst().id(), 20L, hotel.key(), null)) : List.of());
     }
 
+    @ParameterizedTest(name = "the hold has coins, and the price points: {0}")
+    @ValueSource(booleans = {true, false})
+    void shouldListTheStepThatSpendsCoinsAmongTheTransfersOfCoins(boolean holdsCoins) {
+        HoldTerms offer = holdsCoins
+                ? place(hotel.key(), Leg.ofCoins(50), points(20), "order 7")
+                : place(hotel.key(), points(50), Leg.ofCoins(20), "order 7");
+
+        take(offer, 50);
+
+        assertThat(bench.wallet.transfers(guest.wallet())).hasSize(holdsCoins ? 1 : 0);
+        assertThat(bench.wallet.transfers(hotel.wallet())).hasSize(holdsCoins ? 0 : 1);
+    }
+
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -158,8 +171,15 @@ class HoldIncomeTest {
         Webhooks webhooks = new Webhooks(store, feed, secrets, hosts, new SecureRandom(), bench.clock);
         try (FakeReceiver receiver = new FakeReceiver();
                 Sender sender = new Sender(HttpClient.newBuilder(), hosts, Patience.BOUND, bench.clock)) {
-            Dispatcher dispatcher = new Dispatcher(store, feed, secrets, sender, new Retries(List.of()),
-                    notice -> notice.type().code().getBytes(StandardCharsets.UTF_8), bench.clock, bench.wallet.progress());
+            Dispatcher dispatcher = new Dispatcher(
+                    store,
+                    feed,
+                    secrets,
+                    sender,
+                    new Retries(List.of()),
+                    notice -> notice.type().code().getBytes(StandardCharsets.UTF_8),
+                    bench.clock,
+                    bench.wallet.progress());
             BiConsumer<String, String> register = (path, type) ->
                     webhooks.create(path, receiver.url().resolve(path), NoticeType.named(type), hotel.wallet(), "me");
             register.accept("/both", "received.final");
@@ -169,7 +189,8 @@ class HoldIncomeTest {
             take(place(hotel.key(), Leg.ofCoins(30), Leg.NONE, "deposit"), 24);
             Patience.await().until(() -> {
                 dispatcher.round();
-                return store.list().stream().allMatch(each -> each.position() == feed.last() && store.waiting(each.id()) == 0);
+                return store.list().stream()
+                        .allMatch(each -> each.position() == feed.last() && store.waiting(each.id()) == 0);
             });
 
             assertThat(receiver.messages())
@@ -245,7 +266,10 @@ class HoldIncomeTest {
                     when it.payment().state() == ReceivedState.FINAL ->
                         it.payment().assets() == null
                                 ? it.payment().amount().mon()
-                                : paidTo(account, Objects.requireNonNull(it.payment().assets()).operations());
+                                : paidTo(
+                                        account,
+                                        Objects.requireNonNull(it.payment().assets())
+                                                .operations());
                     case TransferNotice it
                     when it.type() == NoticeType.ASSET_TRANSFER_FINAL ->
                         paidTo(account, ((Order.Assets) it.order()).operations().plan());
@@ -258,7 +282,8 @@ class HoldIncomeTest {
         return operations.stream()
                 .filter(Take.class::isInstance)
                 .flatMap(take -> ((Take) take).changes().stream())
-                .filter(change -> change.account().equals(account.key()) && change.leg().isCoins())
+                .filter(change ->
+                        change.account().equals(account.key()) && change.leg().isCoins())
                 .filter(change -> change.amount() > 0 && change.cause() != HoldOperation.Cause.RETURNED)
                 .mapToLong(HoldOperation.Change::amount)
                 .sum();

@@ -46,7 +46,7 @@ final class KeyLookup {
         PaymentFilter any = new PaymentFilter(
                 filter.network(), filter.wallets(), AssetChoice.EVERYTHING, null, null, null, BookPeriod.ALWAYS);
         return lists.transfers(any, key, true, null, MAX_RESULTS).stream()
-                .filter(each -> each.order() instanceof Order.Assets)
+                .filter(each -> each.order() instanceof Order.Assets it && !it.spendsCoins())
                 .map(each -> new PaymentViews.KeyedRequestView(
                         "transfer",
                         each.id().value(),

@@ -56,9 +56,10 @@ public class ReceivedResource {
     @Compressed
     @Operation(
             summary = "Lists a wallet's received payments on the current network, highest block first",
-            description = "Lists payments, coins from holds and mining rewards since the account was added. `account` selects one "
-                    + "account. Self-payments are omitted. If its block is abandoned, a payment is undone and"
-                    + " has the state `orphaned`. It is `mined` again when another block includes it.")
+            description =
+                    "Lists payments, coins from holds and mining rewards since the account was added. `account` selects one "
+                            + "account. Self-payments are omitted. If its block is abandoned, a payment is undone and"
+                            + " has the state `orphaned`. It is `mined` again when another block includes it.")
     @APIResponse(responseCode = "200", description = "A page")
     @APIResponse(responseCode = "404", description = "unknown-wallet or unknown-account")
     @RecoveryNeeds(NOT_FOUND)

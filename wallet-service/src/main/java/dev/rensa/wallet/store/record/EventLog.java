@@ -133,7 +133,8 @@ public final class EventLog {
                 ReceivedStep step = received.step();
                 Origin origin = received.origin();
                 int originBits = origin == null ? 0 : (ORIGINS.indexOf(origin) + 1) << ORIGIN_SHIFT;
-                Fields.writeText(out.writeU8(flags | RECEIVED | originBits), step.state().code());
+                Fields.writeText(
+                        out.writeU8(flags | RECEIVED | originBits), step.state().code());
                 Fields.writeNumber(out, step.version());
                 Fields.writeNumber(out, received.atMillis());
                 out.writeFixed(masked(received.network(), origin)).writeFixed(step.block());
@@ -170,7 +171,8 @@ public final class EventLog {
         int position = Fields.readInt(in) - 1;
         ReceivedStep step = new ReceivedStep(
                 ReceivedState.ofCode(state), version, orphanings, height, position, block, blockAtMillis);
-        return new LogEntry.Received(network, Hash.of(Fields.readHash(in)), step, atMillis, ofAssets, hasTimedId, origin);
+        return new LogEntry.Received(
+                network, Hash.of(Fields.readHash(in)), step, atMillis, ofAssets, hasTimedId, origin);
     }
 
     /**

@@ -39,10 +39,18 @@ public sealed interface LogEntry {
      *
      * @param origin null unless the event announces coins that a take has paid
      */
-    record Received(BlockHash network, Hash id, ReceivedStep step, long atMillis, boolean ofAssets, boolean hasTimedId,
-            @Nullable Origin origin) implements LogEntry {
+    record Received(
+            BlockHash network,
+            Hash id,
+            ReceivedStep step,
+            long atMillis,
+            boolean ofAssets,
+            boolean hasTimedId,
+            @Nullable Origin origin)
+            implements LogEntry {
 
-        public Received(BlockHash network, Hash id, ReceivedStep step, long atMillis, boolean ofAssets, boolean hasTimedId) {
+        public Received(
+                BlockHash network, Hash id, ReceivedStep step, long atMillis, boolean ofAssets, boolean hasTimedId) {
             this(network, id, step, atMillis, ofAssets, hasTimedId, null);
         }
 

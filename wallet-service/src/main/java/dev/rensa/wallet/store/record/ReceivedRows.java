@@ -97,7 +97,8 @@ public final class ReceivedRows {
         HoldIncome.Origin origin = origin(row);
         return origin == null
                 ? null
-                : new HoldIncome(origin, TransactionId.of(row.getBytes("hold_transaction")), Hash.of(row.getBytes("hold_id")));
+                : new HoldIncome(
+                        origin, TransactionId.of(row.getBytes("hold_transaction")), Hash.of(row.getBytes("hold_id")));
     }
 
     public static ReceivedPayment read(ResultSet row) throws SQLException {

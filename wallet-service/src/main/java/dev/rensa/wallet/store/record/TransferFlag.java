@@ -11,7 +11,9 @@ public enum TransferFlag {
     /** The transfer has failed, expired or been replaced at some time. */
     WAS_UNPAID(2),
     WAS_RECOGNISED(4),
-    SEVERAL_ASSETS(8);
+    SEVERAL_ASSETS(8),
+    /** Its operations reserve coins in a hold, or pay a price in coins. */
+    SPENDS_COINS(16);
 
     private final int bit;
 

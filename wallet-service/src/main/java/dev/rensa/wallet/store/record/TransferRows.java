@@ -110,7 +110,10 @@ public final class TransferRows {
                     networks.get(transfer.network()),
                     released.contains(transfer.id()) ? keys.reversed() : keys,
                     transfer.status().chain(),
-                    TransferFlag.of(stored.history()) | TransferFlag.SEVERAL_ASSETS.bitIf(terms.hasSeveralAssets()));
+                    TransferFlag.of(stored.history())
+                            | TransferFlag.SEVERAL_ASSETS.bitIf(terms.hasSeveralAssets())
+                            | TransferFlag.SPENDS_COINS.bitIf(
+                                    stored.transfer().order() instanceof Order.Assets it && it.spendsCoins()));
         });
         PaymentTerms.insertFurther(sql, writer, "sent", furtherTerms);
     }

@@ -249,7 +249,7 @@ public final class TransferSearch {
     private Conditions withFilters(Conditions where, PaymentFilter wanted) {
         IndexReader.matching(where, "sent", wanted);
         if (!wanted.assets().withAssets()) {
-            where.and("sent.asset IS NULL");
+            where.and("(sent.asset IS NULL OR " + TransferFlag.SPENDS_COINS.isSetSql() + ")");
         }
         if (isForLost()) {
             where.and(

@@ -26,14 +26,16 @@ class EventLogTest {
     @EnumSource
     void shouldHideCoinsFromAHoldFromTheLastRelease(Origin origin, @TempDir Path directory) throws SQLException {
         ReceivedStep step = new ReceivedStep(ReceivedState.FINAL, 2, 0, 7, 0, BlockHash.ZERO, 4_000);
-        LogEntry entry = new LogEntry.Received(NETWORK, Hash.fromHex("11".repeat(32)), step, 5_000, false, false, origin);
+        LogEntry entry =
+                new LogEntry.Received(NETWORK, Hash.fromHex("11".repeat(32)), step, 5_000, false, false, origin);
         WalletDatabase database = TestDatabase.sqlite(directory).open();
 
         database.write(sql -> EventLog.append(sql, List.of(entry)));
 
         Map<Long, LogEntry> read = database.inSnapshot(sql -> EventLog.between(sql, 0, 1));
         assertThat(read.values()).containsExactly(entry);
-        byte[] stored = database.first("SELECT entries FROM event_log", row -> row.getBytes(1)).orElseThrow();
+        byte[] stored = database.first("SELECT entries FROM event_log", row -> row.getBytes(1))
+                .orElseThrow();
         assertThat(HexFormat.of().formatHex(Compression.expand(stored, Compression.NO_DICTIONARY)))
                 .doesNotContain(NETWORK.toHex());
     }

@@ -1,7 +1,5 @@
 package dev.rensa.wallet.store.search;
 
-import dev.rensa.service.books.Posting;
-
 import dev.rensa.protocol.asset.AssetDefinition;
 import dev.rensa.protocol.asset.Day;
 import dev.rensa.protocol.crypto.BlockHash;
@@ -12,6 +10,7 @@ import dev.rensa.protocol.money.Amount;
 import dev.rensa.protocol.transaction.AssetOperation;
 import dev.rensa.protocol.transaction.AssetOperation.Issue;
 import dev.rensa.protocol.transaction.ShopMark;
+import dev.rensa.service.books.Posting;
 import dev.rensa.service.database.Sql;
 import dev.rensa.wallet.asset.OperationList;
 import dev.rensa.wallet.asset.ReceivedAssets;
