@@ -55,11 +55,12 @@ class HouseRulesTest extends PackageRules {
             Map.entry("asset", Set.of()),
             Map.entry("node", Set.of("asset")),
             Map.entry("received", Set.of("key", "asset")),
-            Map.entry("transfer", Set.of("problem", "asset", "key", "node", "received")),
+            Map.entry("entry", Set.of("key")),
+            Map.entry("transfer", Set.of("problem", "entry", "asset", "key", "node", "received")),
             Map.entry("payment", Set.of("problem", "asset", "access", "key", "policy", "node", "received", "transfer")),
             Map.entry("seed", Set.of("problem", "access", "key", "node", "received", "transfer")),
-            Map.entry("listing", Set.of("asset", "key", "received", "transfer")),
-            Map.entry("books", Set.of("problem", "key", "node", "transfer")),
+            Map.entry("listing", Set.of("asset", "entry", "key", "received", "transfer")),
+            Map.entry("books", Set.of("problem", "asset", "entry", "key", "node", "transfer")),
             Map.entry("webhook", Set.of("key", "transfer")),
             Map.entry("backup", Set.of("problem", "key")),
             Map.entry(
@@ -74,7 +75,8 @@ class HouseRulesTest extends PackageRules {
                             "transfer",
                             "webhook",
                             "backup",
-                            "listing")),
+                            "listing",
+                            "books")),
             Map.entry(
                     "api",
                     Set.of(
@@ -92,6 +94,7 @@ class HouseRulesTest extends PackageRules {
                             "backup",
                             "listing",
                             "seed",
+                            "entry",
                             "books")),
             Map.entry(
                     "shop",
@@ -122,6 +125,7 @@ class HouseRulesTest extends PackageRules {
                             "webhook",
                             "backup",
                             "payment",
+                            "listing",
                             "books",
                             "seed",
                             "store",

@@ -39,6 +39,8 @@ class ScopeGuard {
             "GET /assets/{asset}/statement",
             "GET /assets/{asset}/statement.csv",
             "GET /contacts",
+            "GET /entries",
+            "GET /entries.csv",
             "GET /events",
             "GET /fees",
             "GET /genesis",

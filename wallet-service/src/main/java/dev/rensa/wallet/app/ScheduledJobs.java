@@ -4,6 +4,7 @@ import dev.rensa.service.node.NodePool;
 import dev.rensa.service.progress.Progress;
 import dev.rensa.service.progress.Task;
 import dev.rensa.wallet.access.KeyRing;
+import dev.rensa.wallet.books.Announcer;
 import dev.rensa.wallet.books.Bookkeeper;
 import dev.rensa.wallet.key.Vault;
 import dev.rensa.wallet.key.WalletStore;
@@ -37,6 +38,7 @@ class ScheduledJobs {
     private final AccountSearch accountSearch;
     private final LostWallets lostWallets;
     private final Bookkeeper bookkeeper;
+    private final Announcer announcer;
 
     private final KeyRing ring;
     private final RestoreReview review;
@@ -62,6 +64,7 @@ class ScheduledJobs {
             AccountSearch accountSearch,
             LostWallets lostWallets,
             Bookkeeper bookkeeper,
+            Announcer announcer,
             KeyRing ring,
             RestoreReview review,
             PolicyStore policies,
@@ -82,6 +85,7 @@ class ScheduledJobs {
         this.accountSearch = accountSearch;
         this.lostWallets = lostWallets;
         this.bookkeeper = bookkeeper;
+        this.announcer = announcer;
 
         this.ring = ring;
         this.review = review;
@@ -165,6 +169,7 @@ class ScheduledJobs {
     @Scheduled(every = "1s", concurrentExecution = Scheduled.ConcurrentExecution.SKIP)
     void keepBooks() {
         bookkeeper.round();
+        announcer.round();
     }
 
     @Scheduled(every = "1s", concurrentExecution = Scheduled.ConcurrentExecution.SKIP)

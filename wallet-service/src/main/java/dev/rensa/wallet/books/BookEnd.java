@@ -1,7 +1,6 @@
 package dev.rensa.wallet.books;
 
 import dev.rensa.service.books.Posting;
-
 import dev.rensa.wallet.transfer.FollowedBlock;
 import org.jspecify.annotations.Nullable;
 

@@ -1,23 +1,20 @@
 package dev.rensa.wallet.books;
 
-import dev.rensa.service.books.BookKey;
-import dev.rensa.service.books.EntryKind;
-import dev.rensa.service.books.Posting;
-
 import dev.rensa.protocol.asset.AssetId;
 import dev.rensa.protocol.asset.Day;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PublicKey;
-import dev.rensa.protocol.crypto.TransactionId;
+import dev.rensa.service.books.BookKey;
+import dev.rensa.service.books.Posting;
 import dev.rensa.service.database.Database;
 import dev.rensa.service.database.DatabaseException;
 import dev.rensa.service.database.Sql;
 import dev.rensa.wallet.key.Wallet;
 import dev.rensa.wallet.key.WalletId;
 import dev.rensa.wallet.transfer.FollowedBlock;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -126,12 +123,44 @@ public final class BookReader {
         return run(_ -> BookRows.books(sql, accounts, asset, firstDay, place));
     }
 
+    /** The books of lots that expired before a day, and whose holds end at or after a place. They have no balance. */
+    List<OpenBook> expiredWithHolds(Collection<PublicKey> accounts, AssetId asset, Day day, long place) {
+        return run(_ -> HoldRows.expiredBooks(sql, accounts, asset, day, place));
+    }
+
+    /** What some accounts have on hold before a place. The asset is null for coins. */
+    long held(Collection<PublicKey> accounts, @Nullable AssetId asset, long place) {
+        return run(_ -> HoldRows.held(sql, accounts, asset, place));
+    }
+
+    /** Whether the books cover all accounts of some wallets, or of all wallets if none is given. */
+    boolean covers(List<WalletId> wallets) {
+        return wallets.isEmpty()
+                ? run(_ -> sql.number("SELECT 1 FROM account WHERE coverage IS NULL LIMIT 1")
+                                + sql.number("SELECT 1 FROM account WHERE coverage > 0 LIMIT 1")
+                                + sql.number("SELECT 1 FROM wallet WHERE unsearched = 1 LIMIT 1"))
+                        == 0
+                : wallets.stream().allMatch(wallet -> accounts(wallet, null).isPresent());
+    }
+
+    /** The latest {@link #start} of some wallets, or of all wallets if none is given. */
+    Optional<Start> start(List<WalletId> wallets) {
+        return wallets.isEmpty()
+                ? run(_ -> sql.first(
+                        "SELECT opened_height, opened_at FROM account WHERE opened_height IS NOT NULL"
+                                + " ORDER BY opened_height DESC LIMIT 1",
+                        row -> new Start(row.getLong(1), row.getLong(2))))
+                : wallets.stream()
+                        .flatMap(wallet -> start(wallet, null).stream())
+                        .max(Comparator.comparingLong(Start::height));
+    }
+
     /** Entries of a book in their order, from one place up to but not including another. */
     public List<BookEntry> entries(OpenBook book, long fromPlace, long untilPlace, int limit) {
         return run(_ -> sql.query(
-                "SELECT place, kind, amount, counterparty, transaction_id, memo, (SELECT at FROM book_block"
+                "SELECT place, kind, amount, held, counterparty, transaction_id, memo, hold, (SELECT at FROM book_block"
                         + " WHERE height = place / " + Posting.PLACES_PER_BLOCK + ") AS at" + RANGE,
-                row -> new BookEntry(posting(row, book.key()), row.getLong("at")),
+                row -> new BookEntry(BookRows.readPosting(row, book.key()), row.getLong("at")),
                 List.of(book.id(), fromPlace, book.id(), untilPlace, limit)));
     }
 
@@ -142,21 +171,7 @@ public final class BookReader {
                 List.of(book.id(), fromPlace, book.id(), untilPlace, limit)));
     }
 
-    private static Posting posting(ResultSet row, BookKey book) throws SQLException {
-        byte[] other = row.getBytes("counterparty");
-        byte[] transaction = row.getBytes("transaction_id");
-        return new Posting(
-                row.getLong("place"),
-                book,
-                EntryKind.ofNumber(row.getInt("kind")),
-                row.getLong("amount"),
- 0,
-                other == null ? null : PublicKey.of(other),
-                transaction == null ? null : TransactionId.of(transaction),
-                row.getString("memo"), null, false);
-    }
-
-    private <T> T run(Database.Call<T> call) {
+    <T> T run(Database.Call<T> call) {
         try {
             return call.with(sql);
         } catch (SQLException e) {

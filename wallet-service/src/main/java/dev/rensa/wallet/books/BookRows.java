@@ -1,11 +1,15 @@
 package dev.rensa.wallet.books;
 
-import dev.rensa.service.books.BookKey;
-
+import dev.rensa.protocol.asset.AssetDefinition;
 import dev.rensa.protocol.asset.AssetId;
 import dev.rensa.protocol.asset.Day;
 import dev.rensa.protocol.crypto.BlockHash;
+import dev.rensa.protocol.crypto.Hash;
 import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.protocol.crypto.TransactionId;
+import dev.rensa.service.books.BookKey;
+import dev.rensa.service.books.EntryKind;
+import dev.rensa.service.books.Posting;
 import dev.rensa.service.database.Sql;
 import dev.rensa.wallet.transfer.FollowedBlock;
 import java.sql.ResultSet;
@@ -67,6 +71,33 @@ final class BookRows {
 
     static byte[] bytes(@Nullable AssetId asset) {
         return asset == null ? COIN_ASSET_ID : asset.toBytes();
+    }
+
+    static @Nullable AssetId asset(byte @Nullable [] bytes) {
+        return bytes == null || bytes.length == 0 ? null : AssetId.of(bytes);
+    }
+
+    /** When a lot expires; {@link Long#MAX_VALUE} for coins and for lots that last. */
+    static long endMillis(@Nullable AssetDefinition asset, Day lastDay) {
+        return asset == null || lastDay.isNever() ? Long.MAX_VALUE : asset.endMillis(lastDay);
+    }
+
+    /** Reads the columns of {@code book_entry} that a posting has. */
+    static Posting readPosting(ResultSet row, BookKey book) throws SQLException {
+        byte[] other = row.getBytes("counterparty");
+        byte[] transaction = row.getBytes("transaction_id");
+        byte[] hold = row.getBytes("hold");
+        return new Posting(
+                row.getLong("place"),
+                book,
+                EntryKind.ofNumber(row.getInt("kind")),
+                row.getLong("amount"),
+                row.getLong("held"),
+                other == null ? null : PublicKey.of(other),
+                transaction == null ? null : TransactionId.of(transaction),
+                row.getString("memo"),
+                hold == null ? null : Hash.of(hold),
+                false);
     }
 
     /** Reads height, hash and time from the first three columns. */

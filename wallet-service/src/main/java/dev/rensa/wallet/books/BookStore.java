@@ -1,9 +1,8 @@
 package dev.rensa.wallet.books;
 
-import dev.rensa.service.books.Posting;
-
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.service.books.Posting;
 import dev.rensa.service.database.Database;
 import dev.rensa.service.database.Sql;
 import dev.rensa.wallet.transfer.FollowedBlock;
@@ -21,7 +20,7 @@ import java.util.stream.Collectors;
 /**
  * Keeps the books of one network. Thread-safe. A method that takes the progress writes atomically, and writes nothing
  * if the progress has changed since it was read. Each write first replaces the progress's token, which also locks that
- * row. Backups leave the books out, because the books follow from the blocks.
+ * row.
  */
 @Singleton
 public final class BookStore {
@@ -74,16 +73,62 @@ public final class BookStore {
             sql.update(
                     "INSERT INTO book_progress (id, network, token) VALUES (1, ?, ?) ON CONFLICT (id) DO UPDATE"
                             + " SET network = excluded.network, token = excluded.token, search_height = NULL,"
-                            + " has_openings = NULL",
+                            + " has_openings = NULL, holds_height = -1, lacks_holds = NULL",
                     network.toBytes(),
                     ThreadLocalRandom.current().nextLong());
             // Readers begin with the blocks too, so none sees tables of which only some are empty.
-            for (String table : List.of("book_block", "book_entry", "book")) {
+            for (String table : List.of("book_block", "book_entry", "book", "gone_entry")) {
                 sql.update(database.dialect().truncate(table));
             }
             cover(sql, BookCoverage.COMPLETE, " WHERE coverage IS NULL");
             cover(sql, BookCoverage.COMPLETE, " WHERE coverage > 0");
             sql.update("UPDATE account SET opened_height = NULL, opened_at = NULL WHERE opened_height IS NOT NULL");
+        });
+    }
+
+    /** Removes all opening balances. Their accounts wait for a search that finds the entries before them. */
+    public void reopen(BookProgress progress) {
+        write(progress, sql -> {
+            GoneEntries.removeEntries(
+                    sql,
+                    "e.place % " + Posting.PLACES_PER_BLOCK + " > " + Posting.PLACES_PER_BLOCK / 2
+                            + " AND e.place >= ?",
+                    Posting.firstPlace(1));
+            cover(sql, BookCoverage.WAITING, WITH_COVERAGE + BookCoverage.SEARCHING);
+            sql.batch(
+                    "UPDATE account SET coverage = " + BookCoverage.WAITING
+                            + ", opened_height = NULL, opened_at = NULL WHERE public_key = ?",
+                    HoldRows.holders(sql),
+                    key -> Sql.values(key.toHex()));
+            sql.update("UPDATE book_progress SET search_height = NULL, has_openings = NULL, lacks_holds = NULL");
+        });
+    }
+
+    /** Adds what some blocks say about holds. See {@link HoldRows}. */
+    void completeHolds(BookProgress progress, List<BookBlock> blocks, List<Posting> postings) {
+        write(progress, sql -> {
+            insertUsed(sql, blocks, postings);
+            HoldRows.complete(sql, postings, blocks.getLast().height());
+        });
+    }
+
+    /** Continues after blocks that cannot be read for their holds. */
+    void skipHolds(BookProgress progress, long lastHeight) {
+        write(progress, sql -> HoldRows.skip(sql, lastHeight));
+    }
+
+    /** The covered accounts whose holds must be compared with a state; empty if no comparison is due. */
+    Optional<Set<PublicKey>> unsettledHolders() {
+        return database.snapshot(
+                sql -> HoldRows.lacksHolds(sql) ? Optional.of(HoldRows.holders(sql)) : Optional.empty());
+    }
+
+    /** Corrects what these accounts have on hold. */
+    void settleHolds(BookProgress progress, OpeningBalances state) {
+        write(progress, sql -> {
+            insert(sql, List.of(state.block()));
+            EntryWriter.settleHolds(sql, state);
+            sql.update("UPDATE book_progress SET lacks_holds = NULL, has_openings = 1");
         });
     }
 
@@ -110,6 +155,7 @@ public final class BookStore {
     public void append(BookProgress progress, List<BookBlock> blocks, List<Posting> postings) {
         write(progress, sql -> {
             insert(sql, blocks);
+            HoldRows.advance(sql, progress.tip(), blocks.getLast());
             EntryWriter.write(sql, postings);
             sql.update(
                     "DELETE FROM book_block WHERE height > ? AND height <= ? AND (SELECT place FROM book_entry"
@@ -124,8 +170,11 @@ public final class BookStore {
     /** Removes the blocks above a fork, with their entries. */
     public void rewind(BookProgress progress, BookBlock fork) {
         write(progress, sql -> {
+            GoneEntries.removeEntries(sql, "e.place >= ?", Posting.firstPlace(fork.height() + 1));
+            GoneEntries.removeExpiries(sql, "b.is_counted = 1 AND b.ends_at > ?", fork.atMillis());
             sql.update("DELETE FROM book_block WHERE height > ?", fork.height());
-            sql.updateWithFreshPlan("DELETE FROM book_entry WHERE place >= ?", Posting.firstPlace(fork.height() + 1));
+            sql.update(
+                    "UPDATE book_progress SET holds_height = ? WHERE holds_height > ?", fork.height(), fork.height());
             if (progress.hasOpenings()) {
                 cover(sql, BookCoverage.WAITING, " WHERE opened_height > " + fork.height());
             }
@@ -140,6 +189,7 @@ public final class BookStore {
     public void skipTo(BookProgress progress, BookBlock block) {
         write(progress, sql -> {
             insert(sql, List.of(block));
+            HoldRows.advance(sql, progress.tip(), block);
             sql.update("UPDATE account SET coverage = NULL WHERE coverage = " + BookCoverage.COMPLETE);
         });
     }
@@ -206,15 +256,11 @@ public final class BookStore {
 
     /** Adds what the search found in its next blocks. At the tip it ends, and its accounts are covered. */
     public void appendFound(BookProgress progress, List<BookBlock> blocks, List<Posting> postings) {
-        Set<Long> used = postings.stream().map(Posting::height).collect(Collectors.toSet());
         write(progress, sql -> {
-            insert(
-                    sql,
-                    blocks.stream()
-                            .filter(block -> used.contains(block.height()))
-                            .toList());
-            EntryWriter.write(sql, postings);
+            insertUsed(sql, blocks, postings);
+            EntryWriter.writeFound(sql, postings);
             if (blocks.isEmpty() || blocks.getLast().height() == progress.tip().height()) {
+                ExpiryRows.recountSearched(sql);
                 cover(sql, BookCoverage.COMPLETE, WITH_COVERAGE + BookCoverage.SEARCHING);
                 sql.update("UPDATE book_progress SET search_height = NULL");
             } else {
@@ -249,6 +295,13 @@ public final class BookStore {
                 INSERT_BLOCK,
                 blocks,
                 block -> Sql.values(block.height(), block.hash().toBytes(), block.atMillis()));
+    }
+
+    private static void insertUsed(Sql sql, List<BookBlock> blocks, List<Posting> postings) throws SQLException {
+        Set<Long> used = postings.stream().map(Posting::height).collect(Collectors.toSet());
+        insert(
+                sql,
+                blocks.stream().filter(block -> used.contains(block.height())).toList());
     }
 
     private static void setSearched(Sql sql, BookBlock block) throws SQLException {

@@ -1,13 +1,12 @@
 package dev.rensa.wallet.books;
 
-import dev.rensa.service.books.BlockPostings;
-import dev.rensa.service.books.Posting;
-
 import dev.rensa.protocol.address.Address;
 import dev.rensa.protocol.api.AccountView;
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.genesis.Genesis;
+import dev.rensa.service.books.BlockPostings;
+import dev.rensa.service.books.Posting;
 import dev.rensa.service.database.DatabaseException;
 import dev.rensa.service.node.NodeUnavailableException;
 import dev.rensa.service.progress.Dependency;
@@ -27,6 +26,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
@@ -135,12 +135,19 @@ public final class Bookkeeper {
             return false;
         }
         BookProgress progress = store.progress(network.hash()).orElse(null);
-        if (progress == null || (progress.hasOpenings() && hasFirstBlock(chain))) {
+        if (progress == null) {
             store.startOver(network.hash());
             return true;
         }
+        if (progress.hasOpenings() && hasFirstBlock(chain)) {
+            store.reopen(progress);
+            return true;
+        }
+        if (progress.searched() == null && completeHolds(network, chain, progress)) {
+            return true;
+        }
         if (isAt(progress, followed.get())) {
-            return check(network, chain, progress) || search(network, chain, progress);
+            return checkOrSearch(network, chain, progress);
         }
         if (!follow(network, chain, progress, followed.get())) {
             task.waitsFor(
@@ -151,10 +158,49 @@ public final class Bookkeeper {
         }
         // With fast blocks, the next step may find new ones again, and new accounts would never get their turn.
         Optional<BookProgress> caughtUp = store.progress(network.hash()).filter(now -> isAt(now, followed.get()));
-        if (caughtUp.isPresent() && !check(network, chain, caughtUp.get())) {
-            search(network, chain, caughtUp.get());
+        caughtUp.ifPresent(now -> checkOrSearch(network, chain, now));
+        return true;
+    }
+
+    private boolean checkOrSearch(Network network, CanonicalChain chain, BookProgress progress) {
+        return check(network, chain, progress)
+                || search(network, chain, progress)
+                || settleHolds(network, chain, progress);
+    }
+
+    /** Reads blocks again that release 0.8 has written into the books. See {@link HoldRows}. */
+    private boolean completeHolds(Network network, CanonicalChain chain, BookProgress progress) {
+        BookBlock tip = progress.tip();
+        OptionalLong first = store.read(reader -> HoldRows.firstIncompleteHeight(reader, tip));
+        if (first.isEmpty() || !has(chain, tip)) {
+            return false;
+        }
+        try {
+            List<Block> run = READER.from(chain, first.getAsLong(), tip.height());
+            if (run.isEmpty()) {
+                return false;
+            }
+            Batch batch = collect(network, store.blockUpTo(first.getAsLong() - 1), run, false);
+            store.completeHolds(progress, batch.blocks(), batch.postings());
+        } catch (UnknownHistoryException e) {
+            if (!chain.everyNodeAnswered()) {
+                throw e;
+            }
+            store.skipHolds(
+                    progress, Math.max(first.getAsLong(), chain.firstReadable(first.getAsLong(), tip.height()) - 1));
         }
         return true;
+    }
+
+    /** Takes from the newest checkpoint what the blocks could not tell about holds. */
+    private boolean settleHolds(Network network, CanonicalChain chain, BookProgress progress) {
+        if (progress.searched() != null) {
+            return false;
+        }
+        Optional<OpeningBalances> state =
+                store.unsettledHolders().flatMap(holders -> opening(network, chain, holders, 1, progress.tip()));
+        state.ifPresent(it -> store.settleHolds(progress, it));
+        return state.isPresent();
     }
 
     /** A node with all blocks can replace opening balances with the entries before them. */
@@ -257,7 +303,8 @@ public final class Bookkeeper {
             }
             store.open(
                     progress,
-                    opening(network, chain, searched.height() + 1, tip).orElseThrow(() -> e));
+                    opening(network, chain, store.searching(MAX_OPENINGS_PER_STEP), searched.height() + 1, tip)
+                            .orElseThrow(() -> e));
             return true;
         }
         if ((batch.blocks().isEmpty() && searched.height() < tip.height()) || !has(chain, tip)) {
@@ -267,8 +314,8 @@ public final class Bookkeeper {
         return true;
     }
 
-    private Optional<OpeningBalances> opening(Network network, CanonicalChain chain, long missing, BookBlock tip) {
-        Set<PublicKey> accounts = store.searching(MAX_OPENINGS_PER_STEP);
+    private Optional<OpeningBalances> opening(
+            Network network, CanonicalChain chain, Set<PublicKey> accounts, long missing, BookBlock tip) {
         for (Node node : nodes.usable()) {
             try {
                 return OpeningBalances.read(network, chain, node, accounts, missing)

@@ -1,10 +1,9 @@
 package dev.rensa.wallet.books;
 
-import dev.rensa.service.books.Posting;
-
 import dev.rensa.protocol.api.StatusView;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.service.books.BookPeriod;
+import dev.rensa.service.books.Posting;
 import dev.rensa.service.node.NodeUnavailableException;
 import dev.rensa.wallet.node.CanonicalChain;
 import dev.rensa.wallet.node.Network;
@@ -34,6 +33,9 @@ public final class Books {
     /** Enough to undo a reorganisation, read the new blocks, and check a new account. */
     private static final int MAX_STEPS_PER_QUESTION = 3;
 
+    static final String SEARCHING = "the wallet is still looking for the accounts and earlier payments of this wallet,"
+            + " which needs a node and, for imported words, an open vault";
+
     private final BookStore store;
     private final Bookkeeper bookkeeper;
     private final Nodes nodes;
@@ -48,15 +50,15 @@ public final class Books {
         this.settings = settings;
     }
 
-    /** A balance in mon or in units of the asset. */
-    public record Balance(long amount, BookEnd end) {}
+    /** What can be spent and what is on hold, in mon or in units of the asset. */
+    public record Balance(long amount, long held, BookEnd end) {}
 
     /** The balance just before a time; for a time that has not come, the present one. */
     public Balance balanceBefore(BookSubject subject, long untilMillis) {
         return answer(subject, (books, state) -> {
             state.requireKnown(subject, start -> untilMillis > start.atMillis());
             BookEnd end = state.endBefore(untilMillis);
-            return new Balance(books.balance(end), end);
+            return new Balance(books.balance(end), books.held(end.place()), end);
         });
     }
 
@@ -65,7 +67,7 @@ public final class Books {
         return answer(subject, (books, state) -> {
             state.requireKnown(subject, start -> height >= start.height());
             BookEnd end = state.endAfter(height);
-            return new Balance(books.balance(end), end);
+            return new Balance(books.balance(end), books.held(end.place()), end);
         });
     }
 
@@ -104,11 +106,8 @@ public final class Books {
             try {
                 return store.read(reader -> {
                     Moments moments = new Moments(reader, presentHeight);
-                    Map<PublicKey, Integer> accounts = reader.accounts(subject.wallet(), subject.account())
-                            .orElseThrow(
-                                    () -> unread(
-                                            "the wallet is still looking for the accounts and earlier"
-                                                    + " payments of this wallet, which needs a node and, for imported words, an open vault"));
+                    Map<PublicKey, Integer> accounts =
+                            reader.accounts(subject.wallet(), subject.account()).orElseThrow(() -> unread(SEARCHING));
                     return question.apply(new SubjectBooks(reader, accounts, subject.asset()), moments);
                 });
             } catch (BooksException e) {
@@ -127,11 +126,7 @@ public final class Books {
         return bookkeeper
                 .missingHistory()
                 .map(missing -> new BooksException(WalletProblem.HISTORY_MISSING, missing))
-                .orElseGet(() -> behind(why));
-    }
-
-    private static BooksException behind(String why) {
-        return new BooksException(WalletProblem.BOOKS_BEHIND, why + ": try again later");
+                .orElseGet(() -> BooksException.behind(why));
     }
 
     /** Finds the ends that questions name, in books that are on the wallet's chain. */
@@ -147,9 +142,11 @@ public final class Books {
             this.presentHeight = presentHeight;
             this.reader = reader;
             if (tracker.reconciliation().missingBlocks() > 0) {
-                throw behind("the nodes lack blocks that the wallet has read");
+                throw BooksException.behind("the nodes lack blocks that the wallet has read");
             }
-            this.tip = reader.tip(network.hash()).orElseThrow(() -> unread("the wallet is still writing its books"));
+            this.tip = reader.tip(network.hash())
+                    .filter(last -> HoldRows.firstIncompleteHeight(reader, last).isEmpty())
+                    .orElseThrow(() -> unread("the wallet is still writing its books"));
         }
 
         Optional<BookReader.Start> start(BookSubject subject) {
@@ -212,7 +209,7 @@ public final class Books {
             CanonicalChain chain = nodes.chain().orElseThrow(() -> new NodeUnavailableException(nodes.reasons()));
             try {
                 return BookBlock.NONE.then(
-                        chain.block(height).orElseThrow(() -> behind("the node lacks block " + height)));
+                        chain.block(height).orElseThrow(() -> BooksException.behind("the node lacks block " + height)));
             } catch (UnknownHistoryException e) {
                 throw new BooksException(WalletProblem.HISTORY_MISSING, String.valueOf(e.getMessage()));
             }
@@ -227,12 +224,12 @@ public final class Books {
                     .orElseThrow(
                             () -> new NodeUnavailableException("no node is usable at the moment: " + nodes.reasons()));
             if (!best.ready()) {
-                throw behind("the node is still catching up with the chain");
+                throw BooksException.behind("the node is still catching up with the chain");
             }
             long height = presentHeight.accumulateAndGet(
                     Math.max(best.height(), reader.followedHeight(network.hash())), Math::min);
             if (tip.height() < height) {
-                throw behind("the books are at height " + tip.height() + " of " + height);
+                throw BooksException.behind("the books are at height " + tip.height() + " of " + height);
             }
             return best;
         }

@@ -16,6 +16,10 @@ public final class BooksException extends RuntimeException {
         this.problem = problem;
     }
 
+    static BooksException behind(String why) {
+        return new BooksException(WalletProblem.BOOKS_BEHIND, why + ": try again later");
+    }
+
     public WalletProblem problem() {
         return problem;
     }

@@ -1,16 +1,12 @@
 package dev.rensa.wallet.books;
 
-import dev.rensa.service.books.BlockPostings;
-import dev.rensa.service.books.BookKey;
-
 import dev.rensa.protocol.asset.AssetDefinition;
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.crypto.PublicKey;
-import dev.rensa.protocol.state.AccountState;
 import dev.rensa.protocol.state.AssetState;
-import dev.rensa.protocol.state.Lot;
-import dev.rensa.protocol.state.LotKey;
 import dev.rensa.protocol.state.StateEntry;
+import dev.rensa.service.books.BlockPostings;
+import dev.rensa.service.books.BookKey;
 import dev.rensa.service.node.Checkpoint;
 import dev.rensa.wallet.node.CanonicalChain;
 import dev.rensa.wallet.node.Network;
@@ -23,8 +19,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** What some accounts had after a block. Their books begin there, because no node has all earlier blocks. */
-public record OpeningBalances(BookBlock block, Set<PublicKey> accounts, Map<BookKey, Long> amounts) {
+/**
+ * What some accounts had after a block. Their books begin there, because no node has all earlier blocks.
+ *
+ * @param amounts what they could spend
+ * @param held what they had on hold
+ */
+public record OpeningBalances(
+        BookBlock block, Set<PublicKey> accounts, Map<BookKey, Long> amounts, Map<BookKey, Long> held) {
 
     /** The books begin up to so many blocks before the checkpoint, which may be newer than the wallet's start. */
     private static final int MAX_BLOCKS_BACK = 200;
@@ -51,14 +53,17 @@ public record OpeningBalances(BookBlock block, Set<PublicKey> accounts, Map<Book
             return Optional.empty();
         }
         Map<BookKey, Long> amounts = new HashMap<>();
+        Map<BookKey, Long> held = new HashMap<>();
         List<AssetDefinition> assets = new ArrayList<>();
         new Checkpoint(node, height, committing.get().header()).read(page -> {
             for (StateEntry entry : page) {
-                if (entry instanceof AccountState it && accounts.contains(it.key())) {
-                    amounts.put(BookKey.ofCoins(it.key()), it.balance().mon());
-                } else if (entry instanceof Lot(LotKey lot, long amount) && accounts.contains(lot.holder())) {
-                    amounts.put(BookKey.of(lot), amount);
-                } else if (entry instanceof AssetState it) {
+                BlockPostings.allocation(0, entry)
+                        .filter(it -> accounts.contains(it.book().account()))
+                        .ifPresent(it -> {
+                            amounts.merge(it.book(), it.amount(), Long::sum);
+                            held.merge(it.book(), it.held(), Long::sum);
+                        });
+                if (entry instanceof AssetState it) {
                     assets.add(it.definition());
                 }
             }
@@ -68,10 +73,13 @@ public record OpeningBalances(BookBlock block, Set<PublicKey> accounts, Map<Book
                 .skip(1)
                 .flatMap(block -> BlockPostings.of(block, network.subsidyAt(block.height())).stream())
                 .filter(posting -> accounts.contains(posting.book().account()))
-                .forEach(posting -> amounts.merge(posting.book(), -posting.amount(), Long::sum));
+                .forEach(posting -> {
+                    amounts.merge(posting.book(), -posting.amount(), Long::sum);
+                    held.merge(posting.book(), -posting.held(), Long::sum);
+                });
         return blocks.stream()
                 .findFirst()
-                .map(block -> new OpeningBalances(BookBlock.NONE.then(block), accounts, amounts));
+                .map(block -> new OpeningBalances(BookBlock.NONE.then(block), accounts, amounts, held));
     }
 
     private static List<Block> blocksUpTo(CanonicalChain chain, long first, long last) {

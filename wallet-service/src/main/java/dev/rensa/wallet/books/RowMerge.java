@@ -1,13 +1,13 @@
 package dev.rensa.wallet.books;
 
-import dev.rensa.service.books.EntryKind;
-import dev.rensa.service.books.Posting;
-
 import dev.rensa.protocol.asset.AssetDefinition;
 import dev.rensa.protocol.asset.Day;
 import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.service.books.EntryKind;
+import dev.rensa.service.books.Posting;
 import dev.rensa.wallet.books.BookReader.BookEntry;
 import dev.rensa.wallet.books.BookReader.OpenBook;
+import dev.rensa.wallet.entry.Entry;
 import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.Deque;
@@ -38,22 +38,25 @@ final class RowMerge {
             new PriorityQueue<>(Comparator.<BookCursor>comparingLong(cursor -> cursor.endMillis)
                     .thenComparingInt(cursor -> cursor.account));
     private long balance;
+    private long held;
 
-    /** Takes the books with their balances at the start of the statement, without lots that have expired by then. */
+    /** Takes the books with their balances at the start of the statement, and what is on hold then. */
     RowMerge(
             BookReader reader,
             List<OpenBook> books,
+            long held,
             Map<PublicKey, Integer> accounts,
             @Nullable AssetDefinition asset,
             BookEnd end) {
         this.reader = reader;
         this.end = end;
+        this.held = held;
         for (OpenBook book : books) {
             Day lastDay = book.key().lastDay();
             BookCursor cursor = new BookCursor(
                     book,
                     Objects.requireNonNull(accounts.get(book.key().account())),
-                    asset == null || lastDay.isNever() ? Long.MAX_VALUE : asset.endMillis(lastDay));
+                    BookRows.endMillis(asset, lastDay));
             balance = Math.addExact(balance, book.balance());
             if (cursor.nextPlace < end.place()) {
                 byPlace.add(cursor);
@@ -79,7 +82,7 @@ final class RowMerge {
     }
 
     private Optional<StatementRow> takeExpiry(BookCursor lot) {
-        long place = StatementRow.EXPIRY_PLACES + lot.account;
+        long place = Entry.EXPIRY_PLACES + lot.account;
         Posting expiry = Posting.of(place, lot.book.key(), EntryKind.EXPIRY, -lot.balance, 0);
         return lot.balance == 0 ? Optional.empty() : Optional.of(row(lot, expiry, lot.endMillis - 1));
     }
@@ -89,17 +92,16 @@ final class RowMerge {
         if (cursor.advance()) {
             byPlace.add(cursor);
         }
-        // A genesis that was copied from another network can contain lots that have expired. A late hold can return to
-        // one.
-        return entry.atMillis() >= cursor.endMillis
-                ? Optional.empty()
-                : Optional.of(row(cursor, entry.posting(), entry.atMillis()));
+        return entry.posting()
+                .countedAt(entry.atMillis(), cursor.endMillis)
+                .map(posting -> row(cursor, posting, entry.atMillis()));
     }
 
     private StatementRow row(BookCursor cursor, Posting posting, long atMillis) {
         cursor.balance += posting.amount();
         balance = Math.addExact(balance, posting.amount());
-        return new StatementRow(atMillis, cursor.account, posting, balance);
+        held = Math.addExact(held, posting.held());
+        return new StatementRow(atMillis, cursor.account, posting, balance, held);
     }
 
     /** The position in one book, with the entries that are loaded but not merged yet. */

@@ -11,6 +11,8 @@ import org.jspecify.annotations.Nullable;
 public record StatementPage(
         long opening,
         long closing,
+        long openingHeld,
+        long closingHeld,
         BookEnd end,
         List<StatementRow> rows,
         @Nullable StatementCursor next) {}

@@ -1,11 +1,11 @@
 package dev.rensa.wallet.books;
 
-import dev.rensa.service.books.Posting;
-
 import dev.rensa.protocol.asset.AssetDefinition;
 import dev.rensa.protocol.asset.Day;
 import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.service.books.Posting;
 import dev.rensa.wallet.books.BookReader.OpenBook;
+import dev.rensa.wallet.entry.Entry;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -29,9 +29,23 @@ final class SubjectBooks {
         return sum(books(end.place(), end.timeMillis()));
     }
 
+    /** What is on hold before a place. Points stay on hold after their lot has expired. */
+    long held(long place) {
+        return reader.held(accounts.keySet(), asset == null ? null : asset.id(), place);
+    }
+
     StatementPage page(long fromMillis, BookEnd end, @Nullable StatementCursor after, int limit) {
         List<OpenBook> opening = booksAt(fromMillis, end);
-        RowMerge merge = new RowMerge(reader, after == null ? opening : booksAfter(after), accounts, asset, end);
+        long openingHeld = held(placeAt(fromMillis, end));
+        RowMerge merge = after == null
+                ? new RowMerge(reader, opening, openingHeld, accounts, asset, end)
+                : new RowMerge(
+                        reader,
+                        books(placeAfter(after), after.atMillis()),
+                        held(placeAfter(after)),
+                        accounts,
+                        asset,
+                        end);
         List<StatementRow> rows = Stream.generate(merge::next)
                 .takeWhile(Optional::isPresent)
                 .map(Optional::orElseThrow)
@@ -40,13 +54,20 @@ final class SubjectBooks {
                         || row.posting().place() > after.place())
                 .limit(limit + 1L)
                 .toList();
-        if (rows.size() <= limit) {
-            return new StatementPage(sum(opening), balance(end), end, rows, null);
-        }
-        StatementRow last = rows.get(limit - 1);
-        StatementCursor next =
-                new StatementCursor(last.atMillis(), last.posting().place(), end);
-        return new StatementPage(sum(opening), balance(end), end, rows.subList(0, limit), next);
+        StatementCursor next = rows.size() <= limit
+                ? null
+                : new StatementCursor(
+                        rows.get(limit - 1).atMillis(),
+                        rows.get(limit - 1).posting().place(),
+                        end);
+        return new StatementPage(
+                sum(opening),
+                balance(end),
+                openingHeld,
+                held(end.place()),
+                end,
+                rows.subList(0, Math.min(limit, rows.size())),
+                next);
     }
 
     /** Whether the period may have more rows than a limit. Each lot counts as one that expires. */
@@ -66,10 +87,8 @@ final class SubjectBooks {
     }
 
     /** After an expiry, the merge starts with the first expiry of that day, and the page leaves out those that were shown. */
-    private List<OpenBook> booksAfter(StatementCursor last) {
-        long place =
-                last.place() < StatementRow.EXPIRY_PLACES ? last.place() + 1 : placeAt(last.atMillis() + 1, last.end());
-        return books(place, last.atMillis());
+    private long placeAfter(StatementCursor last) {
+        return last.place() < Entry.EXPIRY_PLACES ? last.place() + 1 : placeAt(last.atMillis() + 1, last.end());
     }
 
     private long placeAt(long timeMillis, BookEnd end) {
@@ -79,9 +98,14 @@ final class SubjectBooks {
     }
 
     private List<OpenBook> books(long place, long timeMillis) {
-        return asset == null
-                ? reader.books(accounts.keySet(), null, Day.NEVER, place)
-                : reader.books(accounts.keySet(), asset.id(), asset.dayAt(Math.max(0, timeMillis)), place);
+        if (asset == null) {
+            return reader.books(accounts.keySet(), null, Day.NEVER, place);
+        }
+        Day today = asset.dayAt(Math.max(0, timeMillis));
+        return Stream.concat(
+                        reader.books(accounts.keySet(), asset.id(), today, place).stream(),
+                        reader.expiredWithHolds(accounts.keySet(), asset.id(), today, place).stream())
+                .toList();
     }
 
     private static long sum(List<OpenBook> books) {

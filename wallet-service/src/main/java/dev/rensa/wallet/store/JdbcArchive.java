@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Exports all tables from one snapshot and imports them in one transaction, for both databases. */
@@ -78,6 +79,10 @@ public final class JdbcArchive implements Archive {
             "received_term",
             "event_log");
 
+    /** They precede the payments. Blocks cannot replace them, because nodes prune and listeners know their events. */
+    static final List<String> BOOKS =
+            List.of("book_progress", "book_block", "book", "book_entry", "book_asset", "gone_entry");
+
     /** A backup ends with one of these tables, depending on its release. */
     private static final Set<String> ENDS = Set.of(
             "webhook_delivery",
@@ -91,7 +96,7 @@ public final class JdbcArchive implements Archive {
     /** The first version of the tables whose backups fit: later ones only added tables and optional columns. */
     private static final int OLDEST_VERSION = 44;
 
-    /** Tables that are local to one database, and those that follow from the blocks or from the secrets. */
+    /** Tables that are local to one database, and those that follow from other tables or from the secrets. */
     static final Set<String> LEFT_OUT = Set.of(
             "vault",
             "account_key",
@@ -101,10 +106,6 @@ public final class JdbcArchive implements Archive {
             "refusal",
             "forwarded_change",
             "flyway_schema_history",
-            "book_progress",
-            "book_block",
-            "book",
-            "book_entry",
             "earning_mode",
             "nonce_search",
             "replica_format");
@@ -169,8 +170,9 @@ public final class JdbcArchive implements Archive {
                         ? "SELECT tablename FROM pg_tables WHERE schemaname = ANY (current_schemas(false))"
                         : "SELECT name FROM sqlite_schema WHERE type = 'table'",
                 row -> row.getString(1));
-        return TABLES.stream()
-                .filter(table -> present.contains(table) || TABLES.indexOf(table) <= TABLES.indexOf(LAST_OF_0_7))
+        List<String> ofEveryRelease = TABLES.subList(0, TABLES.indexOf(LAST_OF_0_7) + 1);
+        return Stream.concat(TABLES.stream(), BOOKS.stream())
+                .filter(table -> present.contains(table) || ofEveryRelease.contains(table))
                 .toList();
     }
 
@@ -260,8 +262,10 @@ public final class JdbcArchive implements Archive {
     }
 
     private static void clear(Sql sql) throws SQLException {
-        // The books then start again at block 0, for the restored accounts.
-        sql.update("DELETE FROM book_progress");
+        // If the backup has no books, they start again at block 0.
+        for (String table : BOOKS) {
+            sql.update("DELETE FROM " + table);
+        }
         sql.update("DELETE FROM nonce_search");
         for (String table : PAYMENTS.reversed()) {
             sql.update("DELETE FROM " + table);
@@ -331,8 +335,8 @@ public final class JdbcArchive implements Archive {
             boolean isNext = tables < TABLES.size() && name.equals(TABLES.get(tables));
             boolean isOld = OldTables.RENAMED.contains(name);
             table = isOld ? "old_" + name : name;
-            boolean fits =
-                    (isNext || isOld || PAYMENTS.contains(name)) && known(table).containsAll(named);
+            boolean fits = (isNext || isOld || PAYMENTS.contains(name) || BOOKS.contains(name))
+                    && known(table).containsAll(named);
             if (!fits && !OldTables.DROPPED.contains(name)) {
                 throw unfitting();
             }

@@ -12,7 +12,6 @@ import dev.rensa.wallet.asset.Redemption;
 import dev.rensa.wallet.asset.SaleRefunds;
 import dev.rensa.wallet.store.limit.ForgottenSpending;
 import dev.rensa.wallet.store.listener.StoreListener;
-import dev.rensa.wallet.store.record.EventLog;
 import dev.rensa.wallet.store.record.NetworkNumbers;
 import dev.rensa.wallet.store.record.TransferRows;
 import dev.rensa.wallet.store.refund.RefundRows;
@@ -22,6 +21,7 @@ import dev.rensa.wallet.transfer.ChainStore.NotedSale;
 import dev.rensa.wallet.transfer.Counterparties;
 import dev.rensa.wallet.transfer.Divergence;
 import dev.rensa.wallet.transfer.DivergenceNotice;
+import dev.rensa.wallet.transfer.EventCounter;
 import dev.rensa.wallet.transfer.FollowedBlock;
 import dev.rensa.wallet.transfer.NoticeType;
 import dev.rensa.wallet.transfer.Transfer;
@@ -92,7 +92,7 @@ public final class JdbcChainStore implements ChainStore {
         for (Divergence divergence : effects.divergences()) {
             sql.update(
                     Sql.insert("divergence", "seq, network, at, type, height, block, detail"),
-                    EventLog.take(sql, 1),
+                    EventCounter.take(sql, 1),
                     network.toHex(),
                     divergence.atMillis(),
                     divergence.type().code(),

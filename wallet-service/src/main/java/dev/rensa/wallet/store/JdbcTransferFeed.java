@@ -2,10 +2,13 @@ package dev.rensa.wallet.store;
 
 import dev.rensa.service.database.Database;
 import dev.rensa.service.database.Sql;
+import dev.rensa.wallet.books.EntryEvents;
 import dev.rensa.wallet.key.WalletId;
+import dev.rensa.wallet.listing.EntryOrigins;
 import dev.rensa.wallet.store.record.EventLog;
 import dev.rensa.wallet.store.record.LogEntry;
 import dev.rensa.wallet.transfer.DivergenceNotice;
+import dev.rensa.wallet.transfer.EntryNotice;
 import dev.rensa.wallet.transfer.Notice;
 import dev.rensa.wallet.transfer.NoticeType;
 import dev.rensa.wallet.transfer.ReceivedNotice;
@@ -18,10 +21,11 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
+import java.util.logging.Filter;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Reads events by their numbers: the steps of payments, and the divergences from the ledger. */
+/** Reads events by their numbers: the steps of payments, the entries of the books, and the divergences from the ledger. */
 @Singleton
 public final class JdbcTransferFeed implements TransferFeed {
     /** The log is read in parts until a page is full. The first part is as long as the page, and later ones grow to this. */
@@ -48,7 +52,7 @@ public final class JdbcTransferFeed implements TransferFeed {
         return database.inSnapshot(sql -> {
             List<Notice> found = payments(sql, sequence - 1, sequence, null, _ -> true, 1);
             return found.isEmpty()
-                    ? sql.number("SELECT at FROM divergence WHERE seq = ?", sequence)
+                    ? sql.number("SELECT at FROM divergence WHERE seq = ?", sequence) + EntryEvents.stamp(sql, sequence)
                     : found.getFirst().atMillis();
         });
     }
@@ -60,16 +64,36 @@ public final class JdbcTransferFeed implements TransferFeed {
             if (upTo <= sequence) {
                 return new Page(List.of(), sequence);
             }
-            List<Notice> notices = Stream.concat(
-                            payments(sql, sequence, upTo, filter.wallet(), entry -> wants(filter, entry), limit)
-                                    .stream(),
-                            divergences(sequence, upTo, filter, limit).stream())
+            List<Notice> notices = Stream.of(
+                            payments(sql, sequence, upTo, filter.wallet(), entry -> wants(filter, entry), limit),
+                            withOrigins(EntryEvents.between(sql, sequence, upTo, filter, limit)),
+                            divergences(sequence, upTo, filter, limit))
+                    .<Notice>flatMap(List::stream)
                     .sorted(Comparator.comparingLong(Notice::sequence))
                     .limit(limit)
                     .toList();
             return new Page(
                     notices, notices.size() < limit ? upTo : notices.getLast().sequence());
         });
+    }
+
+    private List<EntryNotice> withOrigins(List<EntryNotice> notices) {
+        if (notices.isEmpty()) {
+            return notices;
+        }
+        EntryOrigins origins = new EntryOrigins(
+                new JdbcTransferIndex(database),
+                new JdbcPaymentLists(database),
+                notices.getFirst().network(),
+                notices.stream().map(EntryNotice::entry).toList());
+        return notices.stream()
+                .map(it -> new EntryNotice(
+                        it.sequence(),
+                        it.network(),
+                        origins.marked(it.entry()),
+                        origins.requestOf(it.entry()),
+                        it.isReversal()))
+                .toList();
     }
 
     /** The first wanted events of a range, unsorted. There can be more than the limit. */

@@ -1,7 +1,7 @@
 package dev.rensa.wallet.transfer;
 
 /** An immutable event for streams and webhooks. */
-public sealed interface Notice permits TransferNotice, ReceivedNotice, DivergenceNotice {
+public sealed interface Notice permits TransferNotice, ReceivedNotice, DivergenceNotice, EntryNotice {
 
     /** The sequence number, from 1. */
     long sequence();
@@ -10,6 +10,11 @@ public sealed interface Notice permits TransferNotice, ReceivedNotice, Divergenc
 
     /** The time of the event, in milliseconds since 1970-01-01 UTC. */
     long atMillis();
+
+    /** Tells this event from one that a database which went back has given the same number. */
+    default long stamp() {
+        return atMillis();
+    }
 
     /** An id that follows from what happened. It is the same if the wallet forgets the event and notices it again. */
     String name();

@@ -36,7 +36,11 @@ public enum NoticeType {
     ASSET_TRANSFER_EXPIRED,
     ASSET_RECEIVED_MINED,
     ASSET_RECEIVED_FINAL,
-    ASSET_RECEIVED_ORPHANED;
+    ASSET_RECEIVED_ORPHANED,
+    /** A balance has changed in a final block, or by an expiry. */
+    ENTRY_FINAL,
+    /** The ledger has lost an entry that was announced. */
+    ENTRY_REVERSED;
 
     private static final String ASSET = "ASSET_";
     private static final String TRANSFER = "TRANSFER_";

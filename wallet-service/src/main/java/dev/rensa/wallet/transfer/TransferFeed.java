@@ -44,7 +44,7 @@ public interface TransferFeed {
     /** The epoch of the log. It changes when a backup is restored, because sequence numbers are then reused. */
     long epoch();
 
-    /** The time of an event in milliseconds since 1970-01-01 UTC; 0 if there is no event of this number. */
+    /** The {@link Notice#stamp} of an event, which is its time unless it announces an entry; 0 if there is no event of this number. */
     long timeOf(long sequence);
 
     /**

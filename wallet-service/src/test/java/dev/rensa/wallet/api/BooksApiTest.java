@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.hamcrest.Matchers.contains;
 import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.equalTo;
+import static org.hamcrest.Matchers.notNullValue;
 import static org.hamcrest.Matchers.nullValue;
 
 import dev.rensa.protocol.address.Address;
@@ -40,6 +41,7 @@ import java.util.Map;
 import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.assertj.core.api.InstanceOfAssertFactories;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -200,6 +202,30 @@ class BooksApiTest {
         when().get("/wallets/" + payee + "/received?asset=all")
                 .then()
                 .body("received.sender", contains(treasury, treasury));
+
+        String entries = "/wallets/" + id + "/entries";
+        when().get(entries)
+                .then()
+                .body("entries.kind", contains("transfer", "issue", "fee", "payment", "payment"))
+                .body("entries.netQuantity", contains("-120", "500", "-1", "-2", "10"))
+                .body("entries[0].symbol", equalTo(asset.symbol()))
+                .body("entries[0].final", equalTo(true))
+                .body("settled", equalTo(false));
+        when().get(entries + "?asset=RNS").then().body("entries.quantity", contains("-1", "-2", "10"));
+        when().get(entries + "?kind=issue&asset=" + asset.symbol()).then().body("entries.quantity", contains("500"));
+        when().get("/entries?memo=rent&counterparty=" + treasury).then().body("entries.walletId", contains(payee));
+        String next = when().get(entries + "?limit=4").path("next");
+        when().get(entries + "?after=" + next)
+                .then()
+                .body("entries.quantity", contains("10"))
+                .body("entries[0].transferId", notNullValue())
+                .body("next", nullValue());
+        assertThat(when().get(entries + ".csv?memo=rent").asString().lines().skip(1))
+                .singleElement(InstanceOfAssertFactories.STRING)
+                .contains("\"payment\",\"RNS\",-2,0,-2,\"rent\"");
+        for (String wrong : List.of("after=nonsense", "kind=gift", "transaction=12", "from=soon")) {
+            when().get("/entries?" + wrong).then().statusCode(400);
+        }
     }
 
     private static String words() {

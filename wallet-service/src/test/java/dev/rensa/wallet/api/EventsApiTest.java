@@ -27,6 +27,7 @@ import io.quarkus.test.common.QuarkusTestResource;
 import io.quarkus.test.common.http.TestHTTPResource;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.http.ContentType;
+import io.restassured.path.json.JsonPath;
 import jakarta.inject.Inject;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -107,6 +108,29 @@ class EventsApiTest {
             assertThat(registry.get("rensa.wallet.chain.diverged").gauge().value())
                     .isPositive();
         }
+    }
+
+    @Test
+    void shouldAnnounceTheEntryOfATransferAndResumeAfterIt() throws Exception {
+        String transfer = pay();
+        mineUntilFinal(transfer);
+
+        List<String> lines = listen("/events?after=0&types=entry", null, line -> line.contains(transfer));
+
+        JsonPath event = JsonPath.from(lines.getLast().substring("data:".length()));
+        JsonPath list = when().get("/entries?transaction=" + event.getString("transactionId"))
+                .jsonPath();
+        assertThat(lines).contains("event:entry");
+        assertThat(event.getMap("$"))
+                .containsEntry("type", "entry.final")
+                .containsAllEntriesOf(list.getMap("entries[-1]"));
+        String id = lines.stream()
+                .filter(line -> line.startsWith("id:"))
+                .toList()
+                .getLast()
+                .substring("id:".length());
+        assertThat(listen("/events?types=entry", id, line -> line.startsWith("event:")))
+                .doesNotContain("event:gap");
     }
 
     @Test

@@ -134,6 +134,10 @@ final class GoodRequests {
         Request latest = request("GET /wallets/{id}/balance?height=" + chain.height(), Map.of("id", wallet), null);
         Rounds.await().until(() -> client.send(latest, null).isGood());
         good("GET /wallets/{id}/balance", Map.of("id", wallet), null);
+        good("GET /entries", Map.of(), null);
+        good("GET /entries.csv", Map.of(), null);
+        good("GET /wallets/{id}/entries", Map.of("id", wallet), null);
+        good("GET /wallets/{id}/entries.csv", Map.of("id", wallet), null);
         good("GET /wallets/{id}/statement", Map.of("id", wallet), null);
         good("GET /wallets/{id}/statement.csv", Map.of("id", wallet), null);
         good("GET /wallets/{id}/incoming", Map.of("id", wallet), null);

@@ -1,8 +1,5 @@
 package dev.rensa.wallet.books;
 
-import dev.rensa.service.books.BlockPostings;
-import dev.rensa.service.books.Posting;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rensa.protocol.asset.AssetDefinition;
@@ -18,7 +15,9 @@ import dev.rensa.protocol.money.Amount;
 import dev.rensa.protocol.transaction.AssetBody;
 import dev.rensa.protocol.transaction.AssetOperation;
 import dev.rensa.protocol.transaction.Transaction;
+import dev.rensa.service.books.BlockPostings;
 import dev.rensa.service.books.BookPeriod;
+import dev.rensa.service.books.Posting;
 import dev.rensa.wallet.fixture.TestDatabase;
 import dev.rensa.wallet.transfer.FollowedBlock;
 import java.nio.file.Path;

@@ -18,6 +18,7 @@ import dev.rensa.protocol.transaction.AssetOperation.Redeem;
 import dev.rensa.protocol.transaction.AssetOperation.Send;
 import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.service.books.BookPeriod;
+import dev.rensa.wallet.api.books.EntryPresenter;
 import dev.rensa.wallet.api.common.Presenter;
 import dev.rensa.wallet.api.event.EventPresenter;
 import dev.rensa.wallet.api.event.EventViews;
@@ -370,6 +371,6 @@ class AssetStoryTest {
 
     private EventPresenter presenter() {
         Presenter presenter = new Presenter(wallet.nodes(), "rns", chain::height, () -> 0);
-        return new EventPresenter(presenter, new ReceivedPresenter(presenter));
+        return new EventPresenter(presenter, new ReceivedPresenter(presenter), new EntryPresenter(presenter));
     }
 }

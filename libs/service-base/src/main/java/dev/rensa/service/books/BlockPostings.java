@@ -1,10 +1,7 @@
 package dev.rensa.service.books;
 
-import dev.rensa.protocol.crypto.Hash;
-import dev.rensa.protocol.state.OpenHold;
-import java.util.Optional;
-
 import dev.rensa.protocol.block.Block;
+import dev.rensa.protocol.crypto.Hash;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.crypto.TransactionId;
 import dev.rensa.protocol.execution.Effect;
@@ -13,17 +10,18 @@ import dev.rensa.protocol.genesis.Genesis;
 import dev.rensa.protocol.money.Amount;
 import dev.rensa.protocol.state.AccountState;
 import dev.rensa.protocol.state.Lot;
+import dev.rensa.protocol.state.OpenHold;
 import dev.rensa.protocol.state.StateEntry;
 import dev.rensa.protocol.transaction.AssetOperation;
 import dev.rensa.protocol.transaction.AssetTransaction;
 import dev.rensa.protocol.transaction.CoinTransaction;
 import dev.rensa.protocol.transaction.HoldOperation;
 import dev.rensa.protocol.transaction.HoldTerms;
-import dev.rensa.protocol.transaction.Leg;
 import dev.rensa.protocol.transaction.ShopMark;
 import dev.rensa.protocol.transaction.Transaction;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -69,23 +67,41 @@ public final class BlockPostings {
     /** Those of block 0. They are made on demand, because a genesis can have millions. */
     public static Stream<Posting> of(Genesis genesis) {
         List<StateEntry> entries = genesis.entries();
-        return IntStream.range(0, entries.size()).boxed().flatMap(place -> allocation(place, entries.get(place)).stream());
+        return IntStream.range(0, entries.size())
+                .boxed()
+                .flatMap(place -> allocation(place, entries.get(place)).stream());
     }
 
     /** What an entry of a state gives to a book. */
     public static Optional<Posting> allocation(long place, StateEntry entry) {
-        return Optional.ofNullable(switch (entry) {
-            case AccountState it -> Posting.of(place, BookKey.ofCoins(it.key()), EntryKind.ALLOCATION, it.balance().mon(), 0);
-            case Lot it -> Posting.of(place, BookKey.of(it.stateKey()), EntryKind.ALLOCATION, it.amount(), 0);
-            case OpenHold it -> allocation(place, it.terms());
-            default -> null;
-        });
+        return Optional.ofNullable(
+                switch (entry) {
+                    case AccountState it ->
+                        Posting.of(
+                                place,
+                                BookKey.ofCoins(it.key()),
+                                EntryKind.ALLOCATION,
+                                it.balance().mon(),
+                                0);
+                    case Lot it -> Posting.of(place, BookKey.of(it.stateKey()), EntryKind.ALLOCATION, it.amount(), 0);
+                    case OpenHold it -> allocation(place, it.terms());
+                    default -> null;
+                });
     }
 
     private static Posting allocation(long place, HoldTerms terms) {
         BookKey book = BookKey.of(terms.payer(), terms.held());
         return new Posting(
-                place, book, EntryKind.ALLOCATION, 0, terms.held().amount(), terms.payee(), null, storable(terms.memo()), terms.id(), false);
+                place,
+                book,
+                EntryKind.ALLOCATION,
+                0,
+                terms.held().amount(),
+                terms.payee(),
+                null,
+                storable(terms.memo()),
+                terms.id(),
+                false);
     }
 
     private List<Posting> toList() {
@@ -145,9 +161,19 @@ public final class BlockPostings {
         };
         PublicKey other = change.change() < 0 ? parties.to() : parties.from();
         String memo = storable(ShopMark.plainMemo(movement));
-        boolean isEarning = parties.kind() == EntryKind.ISSUE && ShopMark.in(movement).isPresent();
+        boolean isEarning =
+                parties.kind() == EntryKind.ISSUE && ShopMark.in(movement).isPresent();
         add(new Posting(
-                nextPlace(), BookKey.of(change.lot()), parties.kind(), change.change(), 0, other, transaction.id(), memo, null, isEarning));
+                nextPlace(),
+                BookKey.of(change.lot()),
+                parties.kind(),
+                change.change(),
+                0,
+                other,
+                transaction.id(),
+                memo,
+                null,
+                isEarning));
     }
 
     private void add(TransactionId transaction, HoldOperation operation) {
@@ -168,8 +194,8 @@ public final class BlockPostings {
         }
         if (operation instanceof HoldOperation.Take take) {
             BookKey book = BookKey.of(terms.payer(), terms.held());
-            withoutAmount.add(
-                    new Posting(0, book, EntryKind.TAKE, 0, -take.amount(), terms.payee(), transaction, memo, hold, false));
+            withoutAmount.add(new Posting(
+                    0, book, EntryKind.TAKE, 0, -take.amount(), terms.payee(), transaction, memo, hold, false));
         }
     }
 

@@ -1,11 +1,10 @@
 package dev.rensa.service.books;
 
-import dev.rensa.protocol.transaction.Leg;
-
 import dev.rensa.protocol.asset.AssetId;
 import dev.rensa.protocol.asset.Day;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.state.LotKey;
+import dev.rensa.protocol.transaction.Leg;
 import java.util.Comparator;
 import org.jspecify.annotations.Nullable;
 

@@ -1,11 +1,11 @@
 package dev.rensa.service.books;
 
 import dev.rensa.protocol.crypto.Hash;
-import org.jspecify.annotations.Nullable;
-import dev.rensa.protocol.transaction.OperationLabel;
-import java.util.Optional;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.crypto.TransactionId;
+import dev.rensa.protocol.transaction.OperationLabel;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One change of one book. {@code amount + held} is what the account has gained or lost.

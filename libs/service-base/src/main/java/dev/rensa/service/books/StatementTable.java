@@ -2,11 +2,11 @@ package dev.rensa.service.books;
 
 import dev.rensa.protocol.address.Address;
 import dev.rensa.protocol.crypto.Hash;
-import java.io.IOException;
-import dev.rensa.protocol.transaction.OperationLabel;
-import java.io.OutputStream;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.crypto.TransactionId;
+import dev.rensa.protocol.transaction.OperationLabel;
+import java.io.IOException;
+import java.io.OutputStream;
 import java.time.ZoneId;
 
 /**
@@ -23,13 +23,30 @@ public final class StatementTable {
     public record Style(String symbol, int decimals, String addressPrefix, ZoneId zone) {}
 
     /** Writes the names of the columns, and what could be spent and was on hold at the start of the period. */
-    public StatementTable(OutputStream out, Style style, BookPeriod period, long balance, long held) throws IOException {
+    public StatementTable(OutputStream out, Style style, BookPeriod period, long balance, long held)
+            throws IOException {
         this.style = style;
         this.balance = balance;
         this.held = held;
         table = new CsvTable(
-                out, "time", "kind", "amount", "balance", "symbol", "memo", "counterparty", "account", "last_day", "height",
-                "transaction", "shown_as", "shown_memo", "held_amount", "held", "net_amount", "hold");
+                out,
+                "time",
+                "kind",
+                "amount",
+                "balance",
+                "symbol",
+                "memo",
+                "counterparty",
+                "account",
+                "last_day",
+                "height",
+                "transaction",
+                "shown_as",
+                "shown_memo",
+                "held_amount",
+                "held",
+                "net_amount",
+                "hold");
         (period.hasStart() ? table.time(period.fromMillis(), style.zone()) : table.empty(1)).text("opening");
         writeBalances();
     }

@@ -39,6 +39,7 @@ class ManualIT {
             "build/cli.md",
             "build/payments.md",
             "build/events.md",
+            "build/entries.md",
             "build/statements.md",
             "build/access.md",
             "build/assets.md",

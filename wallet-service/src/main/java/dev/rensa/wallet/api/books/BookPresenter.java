@@ -1,14 +1,15 @@
 package dev.rensa.wallet.api.books;
 
-import dev.rensa.service.books.Posting;
-
 import dev.rensa.protocol.asset.AssetDefinition;
+import dev.rensa.protocol.crypto.Hash;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.crypto.TransactionId;
 import dev.rensa.protocol.money.Amount;
 import dev.rensa.protocol.transaction.OperationLabel;
 import dev.rensa.service.books.BookPeriod;
 import dev.rensa.service.books.CsvTable;
+import dev.rensa.service.books.Posting;
+import dev.rensa.service.books.StatementTable;
 import dev.rensa.wallet.api.common.Presenter;
 import dev.rensa.wallet.books.BookEnd;
 import dev.rensa.wallet.books.BookSubject;
@@ -16,11 +17,12 @@ import dev.rensa.wallet.books.Books;
 import dev.rensa.wallet.books.StatementCursor;
 import dev.rensa.wallet.books.StatementPage;
 import dev.rensa.wallet.books.StatementRow;
+import dev.rensa.wallet.entry.Entry;
+import dev.rensa.wallet.listing.EarningMarks;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.time.Instant;
 import java.time.LocalDate;
-import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -52,12 +54,13 @@ final class BookPresenter {
                 decimals,
                 balance.amount(),
                 CsvTable.decimal(balance.amount(), decimals),
+                amount(balance.held()),
                 balance.end().height(),
                 balance.end().timeMillis(),
                 balance.end().isSettled());
     }
 
-    BookViews.WalletStatementView statement(BookPeriod period, StatementPage page, StatementLabels labels) {
+    BookViews.WalletStatementView statement(BookPeriod period, StatementPage page, EarningMarks earnings) {
         StatementCursor next = page.next();
         return new BookViews.WalletStatementView(
                 subject.wallet().value(),
@@ -71,8 +74,10 @@ final class BookPresenter {
                 page.end().isSettled(),
                 amount(page.opening()),
                 amount(page.closing()),
+                amount(page.openingHeld()),
+                amount(page.closingHeld()),
                 page.rows().stream()
-                        .map(row -> row(row, labels.of(row.posting())))
+                        .map(row -> row(row, earnings.marked(row.posting()).label()))
                         .toList(),
                 next == null ? null : next.toText());
     }
@@ -83,47 +88,30 @@ final class BookPresenter {
     }
 
     /**
-     * Writes a statement page by page. The closing balance is the last row, so a table that was cut off shows it.
+     * Writes a statement page by page.
      *
      * @param following reads the page after a cursor
-     * @param labelling names the rows of a page
+     * @param labelling finds the earnings of a page
      */
     void write(
             OutputStream out,
             BookPeriod period,
             StatementPage first,
             Function<StatementCursor, StatementPage> following,
-            Function<StatementPage, StatementLabels> labelling)
+            Function<StatementPage, EarningMarks> labelling)
             throws IOException {
-        CsvTable table = new CsvTable(
-                out,
-                "time",
-                "kind",
-                "amount",
-                "balance",
-                "symbol",
-                "memo",
-                "counterparty",
-                "account",
-                "last_day",
-                "height",
-                "transaction",
-                "shown_as",
-                "shown_memo");
-        (period.hasStart() ? table.time(period.fromMillis(), period.zone()) : table.empty(1)).text("opening");
-        endBalanceRow(table, first.opening());
+        StatementTable.Style style = new StatementTable.Style(symbol, decimals, presenter.prefix(), period.zone());
+        StatementTable table = new StatementTable(out, style, period, first.opening(), first.openingHeld());
         StatementPage page = first;
         while (page != null) {
-            StatementLabels labels = labelling.apply(page);
+            EarningMarks earnings = labelling.apply(page);
             for (StatementRow row : page.rows()) {
-                write(table, row(row, labels.of(row.posting())), period.zone());
+                table.add(row.atMillis(), row.account(), earnings.marked(row.posting()));
             }
             StatementCursor next = page.next();
             page = next == null ? null : following.apply(next);
         }
-        table.time(lastMillis(period, first.end()), period.zone()).text("closing");
-        endBalanceRow(table, first.closing());
-        table.flush();
+        table.finish(lastMillis(period, first.end()));
     }
 
     /** People expect the last day of the period, and not the midnight after it. */
@@ -131,25 +119,11 @@ final class BookPresenter {
         return Math.min(end.timeMillis(), period.untilMillis() - 1);
     }
 
-    private void endBalanceRow(CsvTable table, long balance) throws IOException {
-        table.empty(1).amount(balance, decimals).text(symbol).empty(8).endRow();
-    }
-
-    private void write(CsvTable table, BookViews.StatementRowView row, ZoneId zone) throws IOException {
-        table.time(row.atMillis(), zone).text(row.kind());
-        table.amount(row.amount(), decimals)
-                .amount(row.balance().amount(), decimals)
-                .text(symbol);
-        table.text(row.memo()).text(row.counterparty()).number((long) row.account());
-        table.text(row.lastDay()).number(row.height()).text(row.transactionId());
-        table.text(row.shownAs()).text(row.shownMemo()).endRow();
-    }
-
     private BookViews.StatementRowView row(StatementRow row, OperationLabel label) {
         Posting posting = row.posting();
         PublicKey other = posting.counterparty();
         TransactionId transaction = posting.transaction();
-
+        Hash hold = posting.hold();
         return new BookViews.StatementRowView(
                 row.atMillis(),
                 posting.kind().code(),
@@ -157,11 +131,15 @@ final class BookPresenter {
                 posting.amount(),
                 CsvTable.decimal(posting.amount(), decimals),
                 amount(row.balance()),
+                CsvTable.decimal(posting.held(), decimals),
+                amount(row.held()),
+                CsvTable.decimal(posting.amount() + posting.held(), decimals),
                 other == null ? null : presenter.address(other),
                 posting.memo(),
                 posting.book().lastDay().toText(),
-                row.height(),
+                Entry.heightOf(posting),
                 transaction == null ? null : transaction.toHex(),
+                hold == null ? null : hold.toHex(),
                 label.name(),
                 label.memo());
     }

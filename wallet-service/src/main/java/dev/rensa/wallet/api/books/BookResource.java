@@ -16,10 +16,11 @@ import dev.rensa.wallet.api.common.WalletInputs.PageLimit;
 import dev.rensa.wallet.api.common.WalletLookup;
 import dev.rensa.wallet.books.BookSubject;
 import dev.rensa.wallet.books.Books;
-import dev.rensa.wallet.books.BooksException;
 import dev.rensa.wallet.books.StatementCursor;
 import dev.rensa.wallet.books.StatementPage;
+import dev.rensa.wallet.books.StatementRow;
 import dev.rensa.wallet.key.Wallet;
+import dev.rensa.wallet.listing.EarningMarks;
 import dev.rensa.wallet.listing.PaymentLists;
 import dev.rensa.wallet.node.Nodes;
 import dev.rensa.wallet.problem.WalletProblem;
@@ -34,15 +35,11 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.StreamingOutput;
-import java.time.Duration;
 import java.time.ZoneId;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.media.Content;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
@@ -61,10 +58,6 @@ public class BookResource {
     private static final String NOT_FOUND = "unknown-wallet, unknown-account or unknown-asset";
     private static final String NOT_YET = "books-behind, history-missing or no-node";
 
-    /** A request waits this long for the tracker, which reads new blocks once per second. */
-    private static final Duration PATIENCE = Duration.ofSeconds(3);
-
-    private static final Duration PAUSE = Duration.ofMillis(100);
     private static final int CSV_PAGE = 2_000;
 
     private final WalletLookup lookup;
@@ -110,7 +103,7 @@ public class BookResource {
         long until = at == null ? BookPeriod.NO_END : BookPeriod.parseAt(at, place);
         BookSubject subject = subject(id, account, asset);
         return presenter(subject)
-                .balance(patiently(() ->
+                .balance(BookQuestions.ask(() ->
                         height == null ? books.balanceBefore(subject, until) : books.balanceAfter(subject, height)));
     }
 
@@ -141,14 +134,17 @@ public class BookResource {
                         .orElseThrow(() -> ProblemException.malformed(
                                 "`after` must be `next` of the previous page of the same period"));
         BookSubject subject = subject(id, account, asset);
-        BookPeriod period = patiently(() -> books.withStart(subject, asked));
-        StatementPage page = patiently(() -> books.statement(subject, period, cursor, limit));
+        BookPeriod period = BookQuestions.ask(() -> books.withStart(subject, asked));
+        StatementPage page = BookQuestions.ask(() -> books.statement(subject, period, cursor, limit));
         return presenter(subject).statement(period, page, labelling().apply(page));
     }
 
-    private Function<StatementPage, StatementLabels> labelling() {
+    private Function<StatementPage, EarningMarks> labelling() {
         BlockHash network = nodes.requireNetwork().hash();
-        return page -> new StatementLabels(payments, network, page.rows());
+        return page -> new EarningMarks(
+                payments,
+                network,
+                page.rows().stream().map(StatementRow::posting).toList());
     }
 
     @GET
@@ -172,20 +168,21 @@ public class BookResource {
             @QueryParam("account") @AccountIndex @Nullable Integer account) {
         BookPeriod asked = BookPeriod.parse(from, to, zone);
         BookSubject subject = subject(id, account, asset);
-        BookPeriod period = patiently(() -> books.withStart(subject, asked));
-        StatementPage first = patiently(() -> books.statement(subject, period, null, CSV_PAGE));
-        if (first.next() != null && patiently(() -> books.exceeds(subject, period, first.end(), CsvTable.MAX_ROWS))) {
+        BookPeriod period = BookQuestions.ask(() -> books.withStart(subject, asked));
+        StatementPage first = BookQuestions.ask(() -> books.statement(subject, period, null, CSV_PAGE));
+        if (first.next() != null
+                && BookQuestions.ask(() -> books.exceeds(subject, period, first.end(), CsvTable.MAX_ROWS))) {
             throw new ProblemException(
                     WalletProblem.TOO_MANY_ROWS,
                     "a table has at most " + CsvTable.MAX_ROWS + " rows: choose a shorter period, or one account");
         }
         BookPresenter table = presenter(subject);
-        Function<StatementPage, StatementLabels> labelling = labelling();
+        Function<StatementPage, EarningMarks> labelling = labelling();
         StreamingOutput body = out -> table.write(
                 out,
                 period,
                 first,
-                after -> patiently(() -> books.statement(subject, period, after, CSV_PAGE)),
+                after -> BookQuestions.ask(() -> books.statement(subject, period, after, CSV_PAGE)),
                 labelling);
         return Response.ok(body, CsvTable.MEDIA_TYPE)
                 .header("Content-Disposition", CsvTable.attachment(table.fileName(period, first.end())))
@@ -197,28 +194,10 @@ public class BookResource {
         return new BookSubject(
                 wallet.id(),
                 account == null ? null : WalletLookup.account(wallet, account).index(),
-                asset == null ? null : assets.definition(asset));
+                asset == null || asset.equals(nodes.requireNetwork().coinSymbol()) ? null : assets.definition(asset));
     }
 
     private BookPresenter presenter(BookSubject subject) {
         return new BookPresenter(presenter, subject, nodes.requireNetwork().coinSymbol());
-    }
-
-    private static <T> T patiently(Supplier<T> question) {
-        long deadline = System.nanoTime() + PATIENCE.toNanos();
-        while (true) {
-            try {
-                return question.get();
-            } catch (BooksException e) {
-                ProblemException problem = new ProblemException(e.problem(), String.valueOf(e.getMessage()));
-                if (e.problem() != WalletProblem.BOOKS_BEHIND) {
-                    throw problem;
-                }
-                if (System.nanoTime() - deadline > 0) {
-                    throw problem.withHeader(HttpHeaders.RETRY_AFTER, PATIENCE.toSeconds());
-                }
-                LockSupport.parkNanos(PAUSE.toNanos());
-            }
-        }
     }
 }

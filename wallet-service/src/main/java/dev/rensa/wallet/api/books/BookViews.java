@@ -20,6 +20,7 @@ public final class BookViews {
             int decimals,
             long amount,
             String quantity,
+            BookAmountView held,
             @Nullable Long height,
             long timeMillis,
             boolean settled) {}
@@ -38,6 +39,8 @@ public final class BookViews {
             boolean settled,
             BookAmountView opening,
             BookAmountView closing,
+            BookAmountView openingHeld,
+            BookAmountView closingHeld,
             List<StatementRowView> rows,
             @Nullable String next) {}
 
@@ -72,11 +75,15 @@ public final class BookViews {
             long amount,
             String quantity,
             BookAmountView balance,
+            String heldQuantity,
+            BookAmountView held,
+            String netQuantity,
             @Nullable String counterparty,
             String memo,
             @Nullable String lastDay,
             @Nullable Long height,
             @Nullable String transactionId,
+            @Nullable String hold,
             String shownAs,
             String shownMemo) {}
 }

@@ -51,6 +51,11 @@ public final class Presenter {
         return nodes.network().map(Network::addressPrefix).orElse(fallbackPrefix);
     }
 
+    /** @throws NodeUnavailableException until a node has reported the network */
+    public String coinSymbol() {
+        return nodes.requireNetwork().coinSymbol();
+    }
+
     /** The blocks from a height to the tip, both included; null without a height, and on another network. */
     public @Nullable Long confirmations(BlockHash network, @Nullable Long height) {
         boolean isPresent =

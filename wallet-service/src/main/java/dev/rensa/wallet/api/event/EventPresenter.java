@@ -2,11 +2,13 @@ package dev.rensa.wallet.api.event;
 
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.wallet.api.asset.OperationPresenter;
+import dev.rensa.wallet.api.books.EntryPresenter;
 import dev.rensa.wallet.api.common.Presenter;
 import dev.rensa.wallet.api.payment.CoinFields;
 import dev.rensa.wallet.api.payment.ReceivedPresenter;
 import dev.rensa.wallet.received.ReceivedPayment;
 import dev.rensa.wallet.transfer.DivergenceNotice;
+import dev.rensa.wallet.transfer.EntryNotice;
 import dev.rensa.wallet.transfer.Notice;
 import dev.rensa.wallet.transfer.Order;
 import dev.rensa.wallet.transfer.ReceivedNotice;
@@ -20,8 +22,10 @@ public final class EventPresenter {
 
     private final Presenter presenter;
     private final ReceivedPresenter received;
+    private final EntryPresenter entries;
 
-    public EventPresenter(Presenter presenter, ReceivedPresenter received) {
+    public EventPresenter(Presenter presenter, ReceivedPresenter received, EntryPresenter entries) {
+        this.entries = entries;
         this.presenter = presenter;
         this.received = received;
     }
@@ -30,6 +34,9 @@ public final class EventPresenter {
         return switch (notice) {
             case TransferNotice transfer -> step(transfer);
             case ReceivedNotice payment -> step(payment);
+            case EntryNotice it ->
+                new EventViews.EntryEventView(
+                        it.sequence(), it.type().code(), it.network().toHex(), entries.of(it));
             case DivergenceNotice divergence -> EventViews.DivergenceView.of(divergence);
         };
     }

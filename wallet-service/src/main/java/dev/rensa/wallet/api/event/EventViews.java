@@ -1,7 +1,9 @@
 package dev.rensa.wallet.api.event;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.rensa.wallet.api.asset.AssetViews;
+import dev.rensa.wallet.api.books.EntryViews;
 import dev.rensa.wallet.transfer.Divergence;
 import dev.rensa.wallet.transfer.DivergenceNotice;
 import java.util.List;
@@ -21,7 +23,7 @@ public final class EventViews {
     public record GapView() {}
 
     /** An event of any kind. {@code type} names the kind and the new state. */
-    public sealed interface WalletEvent permits TransferStepView, ReceivedStepView, DivergenceView {
+    public sealed interface WalletEvent permits TransferStepView, ReceivedStepView, EntryEventView, DivergenceView {
         String type();
 
         long atMillis();
@@ -83,6 +85,19 @@ public final class EventViews {
             @Nullable List<AssetViews.WalletOperationView> operations,
             @Nullable List<AssetViews.WalletOperationView> leftOut)
             implements WalletEvent {}
+
+    /** An entry that has become final, or that the ledger has lost. */
+    public record EntryEventView(
+            @Schema(examples = "4713") long sequence,
+            @Schema(examples = "entry.final") String type,
+            String network,
+            @JsonUnwrapped EntryViews.EntryView entry)
+            implements WalletEvent {
+        @Override
+        public long atMillis() {
+            return entry.atMillis();
+        }
+    }
 
     /** A disagreement between the chain and the wallet's database. */
     public record DivergenceView(

@@ -60,7 +60,7 @@ public class EventsResource {
     @RolesAllowed("reader")
     @Produces(MediaType.SERVER_SENT_EVENTS)
     @ResponseHeader(name = NO_BUFFERING, value = "no")
-    @Operation(summary = "Streams all changes of transfers and received payments as server-sent events")
+    @Operation(summary = "Streams all changes of transfers, received payments and balances as server-sent events")
     @APIResponse(
             responseCode = "200",
             description = "The events that `types` selects, and always `gap` and `position`. A position is that of"
@@ -73,6 +73,7 @@ public class EventsResource {
                                             anyOf = {
                                                 EventViews.TransferStepView.class,
                                                 EventViews.ReceivedStepView.class,
+                                                EventViews.EntryEventView.class,
                                                 EventViews.DivergenceView.class,
                                                 EventViews.GapView.class
                                             })))

@@ -6,6 +6,7 @@ import dev.rensa.service.loop.WorkLoop;
 import dev.rensa.wallet.api.caller.Caller;
 import dev.rensa.wallet.problem.WalletProblem;
 import dev.rensa.wallet.transfer.DivergenceNotice;
+import dev.rensa.wallet.transfer.EntryNotice;
 import dev.rensa.wallet.transfer.Notice;
 import dev.rensa.wallet.transfer.ReceivedNotice;
 import dev.rensa.wallet.transfer.TransferFeed;
@@ -175,8 +176,18 @@ public final class TransferStreams implements AutoCloseable {
                 case TransferNotice it -> who.scope().permits(it.wallet().value());
                 case ReceivedNotice it ->
                     who.scope().permits(it.payment().wallet().value());
+                case EntryNotice it -> who.scope().permits(it.entry().wallet().value());
                 case DivergenceNotice _ -> !who.scope().isLimited();
             };
+        }
+
+        /** The payee's listener sees nothing of a request whose wallet it may not read. */
+        Notice shown(Notice notice) {
+            return notice instanceof EntryNotice it
+                            && it.request() != null
+                            && !who.scope().permits(it.request().wallet().value())
+                    ? new EntryNotice(it.sequence(), it.network(), it.entry(), null, it.isReversal())
+                    : notice;
         }
 
         /** False if the listener does not read, or has lost its access while it was waiting. */
@@ -230,8 +241,8 @@ public final class TransferStreams implements AutoCloseable {
                 continue;
             }
             for (Notice notice : page.notices().stream().filter(listener::sees).toList()) {
-                EventPosition at = new EventPosition(reading.epoch() + notice.atMillis(), notice.sequence());
-                if (!listener.send(new Line(at, notice, false))) {
+                EventPosition at = new EventPosition(reading.epoch() + notice.stamp(), notice.sequence());
+                if (!listener.send(new Line(at, listener.shown(notice), false))) {
                     return;
                 }
                 sentNanos = System.nanoTime();

@@ -1,11 +1,10 @@
 package dev.rensa.wallet.shop.sale;
 
-import dev.rensa.service.books.EntryKind;
-
 import dev.rensa.protocol.asset.AssetDefinition;
 import dev.rensa.protocol.asset.Day;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.transaction.AssetOperation.Refund;
+import dev.rensa.service.books.EntryKind;
 import dev.rensa.wallet.books.BookReader;
 import dev.rensa.wallet.books.BookReader.OpenBook;
 import dev.rensa.wallet.books.BookStore;

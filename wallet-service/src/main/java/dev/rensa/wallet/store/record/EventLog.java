@@ -7,6 +7,7 @@ import dev.rensa.protocol.crypto.Hash;
 import dev.rensa.service.database.Sql;
 import dev.rensa.wallet.received.HoldIncome.Origin;
 import dev.rensa.wallet.received.ReceivedState;
+import dev.rensa.wallet.transfer.EventCounter;
 import dev.rensa.wallet.transfer.TransferState;
 import java.sql.SQLException;
 import java.util.HashMap;
@@ -47,23 +48,10 @@ public final class EventLog {
 
     private EventLog() {}
 
-    /**
-     * Allocates event numbers and returns the first. Call it late in a transaction, because other replicas then wait for
-     * the commit. That makes the numbers visible in their order.
-     */
-    public static long take(Sql sql, long count) throws SQLException {
-        long last = sql.first(
-                        "UPDATE event_counter SET last = last + ? WHERE id = 1 RETURNING last",
-                        row -> row.getLong(1),
-                        count)
-                .orElseThrow(() -> new SQLException("the counter of events is missing"));
-        return last - count + 1;
-    }
-
-    /** Stores entries with the next numbers. See {@link #take}. */
+    /** Stores entries with the next numbers. See {@link EventCounter#take}. */
     public static void append(Sql sql, List<? extends LogEntry> entries) throws SQLException {
         if (!entries.isEmpty()) {
-            long number = take(sql, entries.size());
+            long number = EventCounter.take(sql, entries.size());
             NavigableMap<Long, LogEntry> numbered = new TreeMap<>();
             for (LogEntry entry : entries) {
                 numbered.put(number++, entry);

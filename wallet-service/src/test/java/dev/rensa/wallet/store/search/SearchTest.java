@@ -1,7 +1,5 @@
 package dev.rensa.wallet.store.search;
 
-import dev.rensa.service.books.Posting;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rensa.protocol.asset.AssetId;
@@ -10,6 +8,7 @@ import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.Hash;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.service.books.BookPeriod;
+import dev.rensa.service.books.Posting;
 import dev.rensa.wallet.asset.AssetChoice;
 import dev.rensa.wallet.books.BookBlock;
 import dev.rensa.wallet.books.BookProgress;

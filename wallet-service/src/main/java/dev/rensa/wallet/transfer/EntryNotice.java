@@ -1,0 +1,49 @@
+package dev.rensa.wallet.transfer;
+
+import dev.rensa.protocol.crypto.BlockHash;
+import dev.rensa.wallet.entry.Entry;
+import dev.rensa.wallet.key.WalletId;
+import java.util.HexFormat;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Announces a final entry, or that the ledger has lost it.
+ *
+ * @param request the transfer that has caused it, if this service has signed it
+ * @param isReversal whether the entry is gone
+ */
+public record EntryNotice(
+        long sequence,
+        BlockHash network,
+        Entry entry,
+        @Nullable Request request,
+        boolean isReversal) implements Notice {
+
+    /** A transfer of the paying wallet. Only callers who may read that wallet may see it. */
+    public record Request(TransferId transfer, WalletId wallet, RequestNote note) {}
+
+    /** The entries of a block have one time, so their stamps also depend on their ids. */
+    public static long stamp(String id, long atMillis) {
+        return atMillis + HexFormat.fromHexDigits(id, 0, 6);
+    }
+
+    @Override
+    public long stamp() {
+        return stamp(entry.id(), entry.atMillis());
+    }
+
+    @Override
+    public NoticeType type() {
+        return isReversal ? NoticeType.ENTRY_REVERSED : NoticeType.ENTRY_FINAL;
+    }
+
+    @Override
+    public long atMillis() {
+        return entry.atMillis();
+    }
+
+    @Override
+    public String name() {
+        return isReversal ? entry.id() + "-reversed" : entry.id();
+    }
+}
