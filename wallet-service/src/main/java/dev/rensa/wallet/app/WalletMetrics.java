@@ -7,11 +7,14 @@ import dev.rensa.wallet.api.event.TransferStreams;
 import dev.rensa.wallet.node.NodeState;
 import dev.rensa.wallet.node.Nodes;
 import dev.rensa.wallet.transfer.DivergenceNotice;
+import dev.rensa.wallet.transfer.TransferState;
+import dev.rensa.wallet.transfer.Transition;
 import dev.rensa.wallet.transfer.tracking.Tracker;
 import dev.rensa.wallet.transfer.tracking.TrackingProblem;
 import dev.rensa.wallet.transfer.writer.OutcomeCounts;
 import dev.rensa.wallet.transfer.writer.TransferWriter;
 import dev.rensa.wallet.webhook.Dispatcher;
+import io.micrometer.core.instrument.DistributionSummary;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -64,6 +67,19 @@ class WalletMetrics {
                     .description("Known nodes, by state")
                     .register(registry);
         }
+    }
+
+    void registerFinality(@Observes StartupEvent event, MeterRegistry registry, TransferWriter writer) {
+        DistributionSummary finality = DistributionSummary.builder("rensa.wallet.transfers.finality")
+                .baseUnit("seconds")
+                .serviceLevelObjectives(0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10, 30, 60, 120, 300, 900, 3600)
+                .description("Time from the acceptance of a transfer to its state final")
+                .register(registry);
+        writer.listeners()
+                .add(steps -> steps.stream()
+                        .map(Transition::after)
+                        .filter(transfer -> transfer.state() == TransferState.FINAL && !transfer.isGapFiller())
+                        .forEach(transfer -> finality.record(transfer.elapsedMillis() / 1000.0)));
     }
 
     void registerObstacles(@Observes StartupEvent event, MeterRegistry registry, Obstacles obstacles) {

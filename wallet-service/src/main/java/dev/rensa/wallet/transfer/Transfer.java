@@ -414,6 +414,11 @@ public record Transfer(
                 && request.idempotencyKey() != null;
     }
 
+    /** The time from its acceptance to its last step. The clocks of two replicas can differ, but it is never negative. */
+    public long elapsedMillis() {
+        return Math.max(0, status.updatedAtMillis() - request.createdAtMillis());
+    }
+
     public boolean isGapFiller() {
         return request.kind().equals(GAP_FILLER);
     }

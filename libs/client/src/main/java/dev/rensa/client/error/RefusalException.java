@@ -1,6 +1,7 @@
 package dev.rensa.client.error;
 
 import dev.rensa.client.json.JsonObject;
+import java.util.Optional;
 import java.util.OptionalInt;
 
 /** The wallet refused a request, and changed nothing. The same request would be refused again. */
@@ -37,12 +38,16 @@ public final class RefusalException extends RensaException {
     }
 
     private RefusalException(int status, String code, String detail, int operation, JsonObject problem) {
-        super(detail + " (" + (code.isEmpty() ? "HTTP " + status : code) + ")", null);
+        super(detail + " (" + (code.isEmpty() ? "HTTP " + status : code) + trace(problem) + ")", null);
         this.status = status;
         this.code = code;
         this.detail = detail;
         this.operation = operation;
         this.document = problem.toJson();
+    }
+
+    private static String trace(JsonObject problem) {
+        return problem.findText("traceId").map(id -> ", trace " + id).orElse("");
     }
 
     /** The cause as a constant; {@link RefusalReason#OTHER} for codes without one. */
@@ -72,6 +77,11 @@ public final class RefusalException extends RensaException {
     /** The position of the operation that caused it, from 0; empty if no single operation did. */
     public OptionalInt operation() {
         return operation < 0 ? OptionalInt.empty() : OptionalInt.of(operation);
+    }
+
+    /** The id under which the wallet has logged the request. The message has it too. */
+    public Optional<String> traceId() {
+        return json().findText("traceId");
     }
 
     /** The HTTP status. */

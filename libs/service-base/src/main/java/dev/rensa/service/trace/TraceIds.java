@@ -44,6 +44,25 @@ public final class TraceIds {
         MDC.put(LOG_KEY, traceId);
     }
 
+    /** Runs work outside its request, so that its log lines have the request's trace, or none without one. */
+    public static void runIn(@Nullable String traceId, Runnable work) {
+        String outer = current();
+        set(traceId);
+        try {
+            work.run();
+        } finally {
+            set(outer);
+        }
+    }
+
+    private static void set(@Nullable String traceId) {
+        if (traceId == null) {
+            MDC.remove(LOG_KEY);
+        } else {
+            MDC.put(LOG_KEY, traceId);
+        }
+    }
+
     /** The trace of the request that this thread works on. Null outside requests, and in a service without traces. */
     public static @Nullable String current() {
         return MDC.get(LOG_KEY);

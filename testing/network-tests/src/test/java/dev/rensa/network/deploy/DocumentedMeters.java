@@ -28,11 +28,7 @@ final class DocumentedMeters {
                 Matcher row = ROW.matcher(line);
                 if (row.matches()) {
                     meters.add(row.group(1));
-                    addSeries(
-                            row.group(1),
-                            Meter.Type.valueOf(
-                                    row.group(2).toUpperCase(Locale.ROOT).replace(' ', '_')),
-                            row.group(3));
+                    addSeries(row.group(1), row.group(2), row.group(3));
                 }
             }
         } catch (IOException e) {
@@ -40,8 +36,15 @@ final class DocumentedMeters {
         }
     }
 
-    private void addSeries(String name, Meter.Type type, String unit) {
+    private void addSeries(String name, String kind, String unit) {
+        boolean isHistogram = kind.equals("histogram");
+        Meter.Type type = isHistogram
+                ? Meter.Type.DISTRIBUTION_SUMMARY
+                : Meter.Type.valueOf(kind.toUpperCase(Locale.ROOT).replace(' ', '_'));
         String base = NAMES.name(name, type, unit.isEmpty() ? null : unit);
+        if (isHistogram) {
+            series.add(base + "_bucket");
+        }
         if (type == Meter.Type.DISTRIBUTION_SUMMARY || type == Meter.Type.TIMER) {
             series.add(base + "_count");
             series.add(base + "_sum");

@@ -22,6 +22,7 @@ import dev.rensa.wallet.transfer.ledgerrestore.RenewedSales;
 import dev.rensa.wallet.transfer.recovery.LossStore;
 import dev.rensa.wallet.transfer.recovery.RecoveryPhase;
 import dev.rensa.wallet.transfer.recovery.RestoreReview;
+import dev.rensa.wallet.transfer.tracking.OutcomeLog;
 import dev.rensa.wallet.transfer.tracking.Tracker;
 import dev.rensa.wallet.transfer.tracking.TrackerRecovery;
 import dev.rensa.wallet.transfer.writer.FollowUpCommands;
@@ -96,6 +97,7 @@ public final class TransferEngine implements AutoCloseable {
                 () -> Handicap.of(nodes.usable().isEmpty(), wallets.isLocked()),
                 progress);
         this.outcomeCounts = new OutcomeCounts(writer);
+        writer.listeners().add(new OutcomeLog(nodes, settings.confirmations())::committed);
         FollowUpCommands followUps = new FollowUpCommands(writer, outbox);
         this.payouts = new Payouts(writer, payoutStore, followUps);
         this.replacements = new TransferReplacements(writer, outbox);
