@@ -35,17 +35,19 @@ public class V102__entries extends StatementMigration {
                 "ALTER TABLE book ADD COLUMN is_counted INTEGER",
                 "CREATE INDEX book_without_end ON book (id) WHERE ends_at IS NULL",
                 "CREATE INDEX book_uncounted ON book (ends_at, id) WHERE is_counted IS NULL",
+                "CREATE INDEX book_counted ON book (ends_at) WHERE is_counted = 1",
                 "CREATE INDEX book_expired ON book (ends_at, id) WHERE event IS NOT NULL",
                 "CREATE INDEX book_by_event ON book (event) WHERE event IS NOT NULL",
                 "CREATE TABLE book_asset (id BYTEA NOT NULL PRIMARY KEY, definition BYTEA NOT NULL)",
-                "CREATE TABLE gone_entry (event BIGINT PRIMARY KEY, reversal BIGINT, place BIGINT NOT NULL,"
+                "CREATE TABLE gone_entry (event BIGINT PRIMARY KEY, reversal BIGINT, book INTEGER NOT NULL, place BIGINT NOT NULL,"
                         + " block BYTEA, at BIGINT NOT NULL, repeats BIGINT NOT NULL, account BYTEA NOT NULL,"
                         + " asset BYTEA NOT NULL, last_day INTEGER NOT NULL, kind INTEGER NOT NULL, amount BIGINT NOT NULL,"
                         + " held BIGINT, counterparty BYTEA, transaction_id BYTEA, memo TEXT NOT NULL, hold BYTEA)",
                 "CREATE INDEX gone_entry_by_reversal ON gone_entry (reversal, event)",
-                "CREATE INDEX gone_entry_by_place ON gone_entry (place)",
+                "CREATE INDEX gone_entry_by_book ON gone_entry (book, place)",
                 "CREATE INDEX account_opened ON account (opened_height) WHERE opened_height IS NOT NULL",
                 "ALTER TABLE book_progress ADD COLUMN holds_height BIGINT",
-                "ALTER TABLE book_progress ADD COLUMN lacks_holds INTEGER");
+                "ALTER TABLE book_progress ADD COLUMN lacks_holds INTEGER",
+                "ALTER TABLE book_progress ADD COLUMN summed_height BIGINT");
     }
 }

@@ -2,6 +2,7 @@ package dev.rensa.wallet.books;
 
 import dev.rensa.protocol.asset.AssetDefinition;
 import dev.rensa.protocol.asset.AssetId;
+import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.service.books.Posting;
 import dev.rensa.service.database.Database;
 import dev.rensa.service.database.DatabaseException;
@@ -73,6 +74,15 @@ public final class Announcer {
                 steps++;
             }
         });
+    }
+
+    /** Lets the entries of an account be announced again, to the wallet that has taken it over. Their ids stay. */
+    public static void repeatFor(Sql sql, PublicKey account) throws SQLException {
+        for (long book :
+                sql.query("SELECT id FROM book WHERE account = ?", row -> row.getLong(1), (Object) account.toBytes())) {
+            sql.updateWithFreshPlan("UPDATE book_entry SET event = NULL WHERE book = ?", book);
+            sql.update("UPDATE book SET expired = NULL, event = NULL, is_counted = NULL WHERE id = ?", book);
+        }
     }
 
     /** Does a bounded amount of work, and returns whether there was any. */

@@ -73,7 +73,7 @@ public final class BookStore {
             sql.update(
                     "INSERT INTO book_progress (id, network, token) VALUES (1, ?, ?) ON CONFLICT (id) DO UPDATE"
                             + " SET network = excluded.network, token = excluded.token, search_height = NULL,"
-                            + " has_openings = NULL, holds_height = -1, lacks_holds = NULL",
+                            + " has_openings = NULL, holds_height = -1, lacks_holds = NULL, summed_height = NULL",
                     network.toBytes(),
                     ThreadLocalRandom.current().nextLong());
             // Readers begin with the blocks too, so none sees tables of which only some are empty.
@@ -100,7 +100,8 @@ public final class BookStore {
                             + ", opened_height = NULL, opened_at = NULL WHERE public_key = ?",
                     HoldRows.holders(sql),
                     key -> Sql.values(key.toHex()));
-            sql.update("UPDATE book_progress SET search_height = NULL, has_openings = NULL, lacks_holds = NULL");
+            sql.update(
+                    "UPDATE book_progress SET search_height = NULL, has_openings = NULL, lacks_holds = NULL, summed_height = NULL");
         });
     }
 
@@ -127,7 +128,11 @@ public final class BookStore {
     void settleHolds(BookProgress progress, OpeningBalances state) {
         write(progress, sql -> {
             insert(sql, List.of(state.block()));
-            EntryWriter.settleHolds(sql, state);
+            if (EntryWriter.settleHolds(sql, state)) {
+                sql.update(
+                        "UPDATE book_progress SET summed_height = ?",
+                        state.block().height());
+            }
             sql.update("UPDATE book_progress SET lacks_holds = NULL, has_openings = 1");
         });
     }
@@ -175,6 +180,7 @@ public final class BookStore {
             sql.update("DELETE FROM book_block WHERE height > ?", fork.height());
             sql.update(
                     "UPDATE book_progress SET holds_height = ? WHERE holds_height > ?", fork.height(), fork.height());
+            sql.update("UPDATE book_progress SET lacks_holds = 1 WHERE summed_height > ?", fork.height());
             if (progress.hasOpenings()) {
                 cover(sql, BookCoverage.WAITING, " WHERE opened_height > " + fork.height());
             }
@@ -258,7 +264,7 @@ public final class BookStore {
     public void appendFound(BookProgress progress, List<BookBlock> blocks, List<Posting> postings) {
         write(progress, sql -> {
             insertUsed(sql, blocks, postings);
-            EntryWriter.writeFound(sql, postings);
+            EntryWriter.write(sql, postings);
             if (blocks.isEmpty() || blocks.getLast().height() == progress.tip().height()) {
                 ExpiryRows.recountSearched(sql);
                 cover(sql, BookCoverage.COMPLETE, WITH_COVERAGE + BookCoverage.SEARCHING);

@@ -183,9 +183,7 @@ public final class Bookkeeper {
             Batch batch = collect(network, store.blockUpTo(first.getAsLong() - 1), run, false);
             store.completeHolds(progress, batch.blocks(), batch.postings());
         } catch (UnknownHistoryException e) {
-            if (!chain.everyNodeAnswered()) {
-                throw e;
-            }
+            // Waiting for an absent node would stop the books. If it has the blocks, its return reopens them.
             store.skipHolds(
                     progress, Math.max(first.getAsLong(), chain.firstReadable(first.getAsLong(), tip.height()) - 1));
         }

@@ -9,7 +9,9 @@ import dev.rensa.wallet.problem.WalletProblem;
 import dev.rensa.wallet.transfer.FollowedBlock;
 import jakarta.inject.Singleton;
 import java.sql.SQLException;
+import java.util.Comparator;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -83,14 +85,16 @@ public final class EntryLists {
             throw BooksException.behind(Books.SEARCHING);
         }
         long finalHeight = Math.min(tip.height(), announcer.finalHeight(network, reader));
-        EntrySearch.Found found =
-                new EntrySearch(reader, sql, database.dialect(), filter).page(after, limit, finalHeight);
+        EntrySearch.Found found = new EntrySearch(sql, database.dialect(), filter).page(after, limit, finalHeight);
 
         BookPeriod period = filter.period();
-        Optional<BookReader.Start> opened =
-                reader.start(filter.wallets()).filter(start -> period.fromMillis() <= start.atMillis());
+        Optional<BookReader.Start> opened = Stream.concat(
+                        reader.start(filter.wallets()).stream(), HoldRows.summedUp(sql).stream())
+                .filter(start -> period.fromMillis() <= start.atMillis())
+                .max(Comparator.comparingLong(BookReader.Start::height));
         boolean isSettled = isComplete
                 && opened.isEmpty()
+                && !HoldRows.lacksHolds(sql)
                 && reader.firstBlockFrom(period.untilMillis())
                         .filter(later -> later.height() <= finalHeight)
                         .isPresent()

@@ -11,6 +11,7 @@ import dev.rensa.wallet.key.WalletId;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -33,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>That repeats until the page is full, or {@link #MAX_TESTED} candidates were tested.
  * </ol>
  */
-final class EntrySearch {
+public final class EntrySearch {
 
     /** Bounds the time of a request whose filter has no index. Its page can then be short, and still have a next one. */
     static final int MAX_TESTED = 20_000;
@@ -56,10 +57,10 @@ final class EntrySearch {
     private final @Nullable List<Book> books;
 
     /** What a search has found, and the last candidate that it has tested if more may follow. */
-    record Found(List<Entry> entries, @Nullable EntryPosition next) {}
+    public record Found(List<Entry> entries, @Nullable EntryPosition next) {}
 
-    EntrySearch(BookReader reader, Sql sql, Dialect dialect, EntryFilter filter) throws SQLException {
-        this.reader = reader;
+    public EntrySearch(Sql sql, Dialect dialect, EntryFilter filter) throws SQLException {
+        this.reader = new BookReader(sql);
         this.sql = sql;
         this.dialect = dialect;
         this.filter = filter;
@@ -67,7 +68,8 @@ final class EntrySearch {
         this.books = filter.wallets().isEmpty() ? null : readBooks();
     }
 
-    Found page(@Nullable EntryPosition after, int limit, long finalHeight) throws SQLException {
+    /** The first page, or the one after a position. Entries up to a height are final. */
+    public Found page(@Nullable EntryPosition after, int limit, long finalHeight) throws SQLException {
         EntryPosition before = new EntryPosition(filter.period().untilMillis() - 1, Long.MAX_VALUE);
         before = after != null && after.compareTo(before) < 0 ? after : before;
         List<Entry> entries = new ArrayList<>();
@@ -118,7 +120,10 @@ final class EntrySearch {
             return ofTransactions(filter.transactions(), untilPlace);
         }
         if (filter.memo() != null) {
-            return ofMemo(filter.memo(), untilPlace, count);
+            List<Long> ofMemo = ofMemo(filter.memo(), untilPlace, count);
+            return books == null || ofMemo.size() < count
+                    ? ofMemo
+                    : sparser(ofMemo, ofBooks(books, untilPlace, count), count);
         }
         return books == null
                 ? numbers(
@@ -127,6 +132,11 @@ final class EntrySearch {
                         untilPlace,
                         count)
                 : ofBooks(books, untilPlace, count);
+    }
+
+    /** Both lists contain all matches of the range that they cover, so the one that reaches further back is better. */
+    private static List<Long> sparser(List<Long> one, List<Long> other, int count) {
+        return other.size() < count || Collections.min(other) < Collections.min(one) ? other : one;
     }
 
     private List<Long> ofTransactions(Set<TransactionId> transactions, long untilPlace) throws SQLException {

@@ -42,20 +42,11 @@ final class EntryWriter {
      * belonged to another wallet. They are the same, and stay.
      */
     static void write(Sql sql, List<Posting> postings) throws SQLException {
-        write(sql, postings, false);
-    }
-
-    /** The same in a search. A lot that it finds is not counted as expired until the search has all its entries. */
-    static void writeFound(Sql sql, List<Posting> postings) throws SQLException {
-        write(sql, postings, true);
-    }
-
-    private static void write(Sql sql, List<Posting> postings, boolean inSearch) throws SQLException {
         if (postings.isEmpty()) {
             return;
         }
         EntryWriter writer = new EntryWriter(sql);
-        writer.prepare(postings, inSearch);
+        writer.prepare(postings);
         sql.batch(
                 INSERT,
                 postings,
@@ -81,15 +72,17 @@ final class EntryWriter {
             }
         }
         EntryWriter writer = new EntryWriter(sql);
-        writer.prepare(postings, true);
+        writer.prepare(postings);
         sql.batch(
                 INSERT,
                 postings,
                 posting -> writer.values(posting, opening.amounts().getOrDefault(posting.book(), 0L)));
     }
 
-    /** Brings what some accounts have on hold to what a state has. Holds that are missing there were taken. */
-    static void settleHolds(Sql sql, OpeningBalances state) throws SQLException {
+    /** Brings what some accounts have on hold to what a state has. Holds that are missing there were taken.
+     *
+     * @return whether that has changed anything */
+    static boolean settleHolds(Sql sql, OpeningBalances state) throws SQLException {
         Map<BookKey, Sums> sums = sums(sql, state);
         List<Posting> postings = new ArrayList<>();
         long place = freePlace(sql, state.block(), sums.size());
@@ -102,6 +95,7 @@ final class EntryWriter {
             }
         }
         write(sql, postings);
+        return !postings.isEmpty();
     }
 
     /** The sums of a book's entries, and the balance that its last entry stores. They differ after a gap. */
@@ -148,11 +142,11 @@ final class EntryWriter {
         return last + 1;
     }
 
-    private void prepare(List<Posting> postings, boolean inSearch) throws SQLException {
+    private void prepare(List<Posting> postings) throws SQLException {
         List<BookKey> keys = postings.stream().map(Posting::book).distinct().toList();
         if (!keys.isEmpty()) {
             load(keys, postings.getFirst().place());
-            create(keys.stream().filter(key -> !ids.containsKey(key)).toList(), inSearch);
+            create(keys.stream().filter(key -> !ids.containsKey(key)).toList());
         }
     }
 
@@ -172,21 +166,20 @@ final class EntryWriter {
         }
     }
 
-    private void create(List<BookKey> keys, boolean inSearch) throws SQLException {
+    private void create(List<BookKey> keys) throws SQLException {
         int last = keys.isEmpty() ? 0 : (int) sql.number("SELECT MAX(id) FROM book");
         for (BookKey key : keys) {
             ids.put(key, ++last);
         }
         sql.batch(
-                Sql.insert("book", "id, account, asset, last_day, ends_at, is_counted"),
+                Sql.insert("book", "id, account, asset, last_day, ends_at"),
                 keys,
                 key -> Sql.values(
                         ids.get(key),
                         key.account().toBytes(),
                         BookRows.bytes(key.asset()),
                         key.lastDay().number(),
-                        Sql.typed(key.asset() == null ? Long.MAX_VALUE : null, JDBCType.BIGINT),
-                        Sql.typed(inSearch ? 0 : null, JDBCType.INTEGER)));
+                        Sql.typed(key.asset() == null ? Long.MAX_VALUE : null, JDBCType.BIGINT)));
     }
 
     private List<@Nullable Object> values(Posting posting, long balance) {

@@ -69,14 +69,17 @@ final class ExpiryRows {
                 || sql.number("SELECT 1 FROM book WHERE is_counted IS NULL AND ends_at <= ? LIMIT 1", timeMillis) == 1;
     }
 
-    /** The first uncounted lots that have ended up to a time, with what they had before the first block after their end. */
+    /** The first uncounted lots that have ended up to a time, with what they had before the first block after their end.
+     * A lot waits while a search reads the past of its account. */
     static List<Ended> ended(Sql sql, long timeMillis, int limit) throws SQLException {
         return sql.query(
                 "SELECT id, (SELECT balance FROM book_entry AS e WHERE e.book >= b.id AND (e.book, e.place) < (b.id + 0,"
                         + " (SELECT height FROM book_block WHERE at >= b.ends_at ORDER BY at, height LIMIT 1) * "
                         + Posting.PLACES_PER_BLOCK
                         + ") ORDER BY e.book DESC, e.place DESC LIMIT 1), expired"
-                        + " FROM book AS b WHERE is_counted IS NULL AND ends_at <= ? ORDER BY ends_at, id LIMIT ?",
+                        + " FROM book AS b WHERE is_counted IS NULL AND ends_at <= ?"
+                        + " AND NOT EXISTS (SELECT 1 FROM account WHERE public_key = lower(hex(b.account)) AND COALESCE(coverage, 1) > 0)"
+                        + " ORDER BY ends_at, id LIMIT ?",
                 row -> new Ended(row.getInt(1), row.getLong(2), row.getLong(3)),
                 timeMillis,
                 limit);
@@ -99,13 +102,13 @@ final class ExpiryRows {
                 .toList();
     }
 
-    /** Lets the lots of a search that ends be counted, also again, because it has found older entries for them. */
+    /** Lets the lots of a search that ends be counted again, because it has found older entries for them. */
     static void recountSearched(Sql sql) throws SQLException {
         List<byte[]> accounts = sql.query(
                 "SELECT public_key FROM account WHERE coverage > 0 AND coverage = " + BookCoverage.SEARCHING,
                 row -> PublicKey.fromHex(row.getString(1)).toBytes());
         sql.batch(
-                "UPDATE book SET is_counted = NULL WHERE account = ? AND is_counted IS NOT NULL",
+                "UPDATE book SET is_counted = NULL WHERE account = ? AND is_counted + 0 = 1",
                 accounts,
                 key -> Sql.values((Object) key));
     }

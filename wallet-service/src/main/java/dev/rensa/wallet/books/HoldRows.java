@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.LongStream;
@@ -137,6 +138,13 @@ final class HoldRows {
     /** Whether some holds were placed or taken in blocks that the books have not read for that. */
     static boolean lacksHolds(Sql sql) throws SQLException {
         return sql.number("SELECT lacks_holds FROM book_progress") == 1;
+    }
+
+    /** The block in which one entry sums up the takes of blocks that no node had. */
+    static Optional<BookReader.Start> summedUp(Sql sql) throws SQLException {
+        return sql.first(
+                "SELECT height, at FROM book_block WHERE height = (SELECT summed_height FROM book_progress)",
+                row -> new BookReader.Start(row.getLong(1), row.getLong(2)));
     }
 
     /** The accounts that this can concern. */

@@ -33,15 +33,19 @@ record StoredEntry(
         @Nullable Long event,
         @Nullable Long reversal) {
 
-    static final String COLUMNS = "event, reversal, place, block, at, repeats, account, asset, last_day, kind, amount,"
-            + " held, counterparty, transaction_id, memo, hold";
+    static final String COLUMNS =
+            "event, reversal, book, place, block, at, repeats, account, asset, last_day, kind, amount,"
+                    + " held, counterparty, transaction_id, memo, hold";
 
     /** Subqueries and not joins, so that both databases begin with the index that the condition on {@code e} names. */
     static final String OF_BLOCKS = """
-        SELECT e.event, CAST(NULL AS BIGINT) AS reversal, e.place,
+        SELECT e.event, CAST(NULL AS BIGINT) AS reversal, e.book, e.place,
             (SELECT hash FROM book_block WHERE height = e.place / %1$d) AS block,
             (SELECT at FROM book_block WHERE height = e.place / %1$d) AS at,
-            (SELECT COUNT(*) FROM gone_entry AS g WHERE g.place = e.place
+            (SELECT COUNT(*) FROM gone_entry AS g WHERE g.book = e.book
+                AND g.place BETWEEN CASE WHEN e.transaction_id IS NULL THEN e.place / %1$d * %1$d ELSE e.place END
+                    AND CASE WHEN e.transaction_id IS NULL THEN (e.place / %1$d + 1) * %1$d ELSE e.place END
+                AND g.kind = e.kind AND g.amount = e.amount
                 AND g.block = (SELECT hash FROM book_block WHERE height = e.place / %1$d)) AS repeats,
             (SELECT account FROM book WHERE id = e.book) AS account,
             (SELECT asset FROM book WHERE id = e.book) AS asset,
@@ -49,13 +53,14 @@ record StoredEntry(
             e.kind, e.amount, e.held, e.counterparty, e.transaction_id, e.memo, e.hold
         FROM book_entry AS e WHERE\s""".replace("%1$d", Long.toString(Posting.PLACES_PER_BLOCK));
 
-    static final String OF_EXPIRIES = "SELECT b.event, CAST(NULL AS BIGINT) AS reversal, " + Entry.EXPIRY_PLACES
-            + " + b.id AS place, CAST(NULL AS BYTEA) AS block, b.ends_at - 1 AS at,"
-            + " (SELECT COUNT(*) FROM gone_entry AS g WHERE g.place = " + Entry.EXPIRY_PLACES
-            + " + b.id AND g.amount = -b.expired) AS repeats, b.account, b.asset, b.last_day, "
-            + EntryKind.EXPIRY.number() + " AS kind, -b.expired AS amount, CAST(NULL AS BIGINT) AS held,"
-            + " CAST(NULL AS BYTEA) AS counterparty, CAST(NULL AS BYTEA) AS transaction_id, '' AS memo,"
-            + " CAST(NULL AS BYTEA) AS hold FROM book AS b WHERE b.event IS NOT NULL AND ";
+    static final String OF_EXPIRIES =
+            "SELECT b.event, CAST(NULL AS BIGINT) AS reversal, b.id AS book, " + Entry.EXPIRY_PLACES
+                    + " + b.id AS place, CAST(NULL AS BYTEA) AS block, b.ends_at - 1 AS at,"
+                    + " (SELECT COUNT(*) FROM gone_entry AS g WHERE g.book = b.id AND g.place = " + Entry.EXPIRY_PLACES
+                    + " + b.id AND g.amount = -b.expired) AS repeats, b.account, b.asset, b.last_day, "
+                    + EntryKind.EXPIRY.number() + " AS kind, -b.expired AS amount, CAST(NULL AS BIGINT) AS held,"
+                    + " CAST(NULL AS BYTEA) AS counterparty, CAST(NULL AS BYTEA) AS transaction_id, '' AS memo,"
+                    + " CAST(NULL AS BYTEA) AS hold FROM book AS b WHERE b.event IS NOT NULL AND ";
 
     static final String GONE = "SELECT " + COLUMNS + " FROM gone_entry WHERE ";
 

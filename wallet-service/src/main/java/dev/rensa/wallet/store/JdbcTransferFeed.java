@@ -21,7 +21,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
-import java.util.logging.Filter;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -40,6 +39,17 @@ public final class JdbcTransferFeed implements TransferFeed {
     @Override
     public long last() {
         return database.number("SELECT last FROM event_counter WHERE id = 1");
+    }
+
+    @Override
+    public long lastBesideEntries(long sequence) {
+        return database.inSnapshot(sql -> Math.max(
+                Math.min(
+                        sequence,
+                        sql.number(
+                                "SELECT last_seq FROM event_log WHERE first_seq <= ? ORDER BY first_seq DESC LIMIT 1",
+                                sequence)),
+                sql.number("SELECT MAX(seq) FROM divergence WHERE seq <= ?", sequence)));
     }
 
     @Override

@@ -4,6 +4,7 @@ import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.service.database.Database;
 import dev.rensa.service.database.Lookup;
 import dev.rensa.service.database.Sql;
+import dev.rensa.wallet.books.Announcer;
 import dev.rensa.wallet.books.BookCoverage;
 import dev.rensa.wallet.key.Account;
 import dev.rensa.wallet.key.AccountRows;
@@ -252,6 +253,7 @@ public final class JdbcWalletStore implements WalletStore {
             return;
         }
         sql.update("DELETE FROM account WHERE public_key = ?", key);
+        Announcer.repeatFor(sql, account.key());
         String id = watcher.get().wallet().value();
         sql.update(
                 "UPDATE received SET watcher_id = wallet_id, watcher_index = account_index, wallet_id = ?, account_index = ?"

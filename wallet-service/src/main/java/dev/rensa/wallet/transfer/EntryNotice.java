@@ -4,6 +4,7 @@ import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.wallet.entry.Entry;
 import dev.rensa.wallet.key.WalletId;
 import java.util.HexFormat;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,12 +20,25 @@ public record EntryNotice(
         @Nullable Request request,
         boolean isReversal) implements Notice {
 
-    /** A transfer of the paying wallet. Only callers who may read that wallet may see it. */
-    public record Request(TransferId transfer, WalletId wallet, RequestNote note) {}
+    /**
+     * A transfer of the paying wallet. Only callers who may read that wallet may see it.
+     *
+     * @param transfer null if only the reference is shown
+     */
+    public record Request(@Nullable TransferId transfer, WalletId wallet, RequestNote note) {}
 
     /** The entries of a block have one time, so their stamps also depend on their ids. */
     public static long stamp(String id, long atMillis) {
         return atMillis + HexFormat.fromHexDigits(id, 0, 6);
+    }
+
+    /** An administrator has chosen the receiver of a webhook. That of the payee gets the payer's reference, and no more. */
+    public EntryNotice forWebhookOf(@Nullable WalletId wallet) {
+        if (wallet == null || request == null || wallet.equals(request.wallet())) {
+            return this;
+        }
+        RequestNote reference = new RequestNote(request.note().reference(), Map.of(), null);
+        return new EntryNotice(sequence, network, entry, new Request(null, request.wallet(), reference), isReversal);
     }
 
     @Override

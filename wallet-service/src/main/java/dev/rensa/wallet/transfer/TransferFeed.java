@@ -29,6 +29,10 @@ public interface TransferFeed {
         public Filter {
             types = Set.copyOf(types);
         }
+
+        public boolean wantsEntries() {
+            return types.contains(NoticeType.ENTRY_FINAL) || types.contains(NoticeType.ENTRY_REVERSED);
+        }
     }
 
     /**
@@ -40,6 +44,9 @@ public interface TransferFeed {
 
     /** The sequence number of the last event; 0 before the first event. */
     long last();
+
+    /** The number of the last event up to a number that announces no entry; 0 if there is none. */
+    long lastBesideEntries(long sequence);
 
     /** The epoch of the log. It changes when a backup is restored, because sequence numbers are then reused. */
     long epoch();

@@ -8,6 +8,7 @@ import dev.rensa.service.progress.Wait;
 import dev.rensa.wallet.key.SealedTexts;
 import dev.rensa.wallet.key.VaultException;
 import dev.rensa.wallet.key.VaultLockedException;
+import dev.rensa.wallet.transfer.EntryNotice;
 import dev.rensa.wallet.transfer.Notice;
 import dev.rensa.wallet.transfer.ReceivedNotice;
 import dev.rensa.wallet.transfer.TransferFeed;
@@ -290,6 +291,7 @@ public final class Dispatcher {
         TransferFeed.Filter anyWallet = new TransferFeed.Filter(null, null, webhook.types());
         Optional<Notice> notice = feed.after(delivery.sequence() - 1, anyWallet, 1).notices().stream()
                 .filter(each -> each.sequence() == delivery.sequence())
+                .map(each -> each instanceof EntryNotice entry ? entry.forWebhookOf(webhook.wallet()) : each)
                 .findFirst();
         return notice.isEmpty()
                 ? new Sender.Result("the event no longer exists")

@@ -124,6 +124,19 @@ class EventsApiTest {
         assertThat(event.getMap("$"))
                 .containsEntry("type", "entry.final")
                 .containsAllEntriesOf(list.getMap("entries[-1]"));
+        String position = listen("/events", null, line -> line.startsWith("id:"))
+                .getLast()
+                .replaceAll(".*-", "");
+        assertThat(ids(listen(
+                                "/events?types=entry,received,transfer,asset-received,asset-transfer,chain&after="
+                                        + (Long.parseLong(position) - 1),
+                                null,
+                                line -> line.startsWith("data:{\""))
+                        .stream()
+                        .filter(line -> !line.contains("\"entry."))
+                        .toList()))
+                .as("the position of a listener without entries")
+                .containsExactly(position);
         String id = lines.stream()
                 .filter(line -> line.startsWith("id:"))
                 .toList()

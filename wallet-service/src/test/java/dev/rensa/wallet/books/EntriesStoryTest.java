@@ -7,22 +7,30 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.rensa.protocol.asset.AssetDefinition;
 import dev.rensa.protocol.asset.Day;
 import dev.rensa.protocol.block.Block;
+import dev.rensa.protocol.crypto.PrivateKey;
+import dev.rensa.protocol.mnemonic.AccountPath;
+import dev.rensa.protocol.mnemonic.Mnemonic;
 import dev.rensa.protocol.transaction.HoldOperation;
 import dev.rensa.protocol.transaction.HoldTerms;
 import dev.rensa.protocol.transaction.Leg;
 import dev.rensa.service.books.BookPeriod;
+import dev.rensa.service.books.EntryKind;
 import dev.rensa.service.books.Posting;
 import dev.rensa.wallet.asset.AssetChoice;
 import dev.rensa.wallet.entry.Entry;
 import dev.rensa.wallet.fixture.FakeChain;
 import dev.rensa.wallet.fixture.FakeNode;
 import dev.rensa.wallet.fixture.TestDatabase;
+import dev.rensa.wallet.key.TestWallets;
 import dev.rensa.wallet.key.WalletId;
 import dev.rensa.wallet.node.Assets;
 import dev.rensa.wallet.transfer.EntryNotice;
+import dev.rensa.wallet.transfer.RequestNote;
+import dev.rensa.wallet.transfer.TransferId;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -204,6 +212,63 @@ class EntriesStoryTest {
     }
 
     @Test
+    void shouldAnnounceThePastToAWalletThatImportsAWatchedAddress() {
+        try (Mnemonic words = Mnemonic.generate(new SecureRandom(), 12);
+                PrivateKey key = AccountPath.derive(words.toSeed(""), 0)) {
+            service.watch(key.publicKey());
+            traders.issuer.issue(key.publicKey(), 100, Day.NEVER);
+            service.settle();
+            EntryNotice watched = service.events().getLast();
+
+            WalletId imported = TestWallets.importMnemonic(service.bench.wallets(), "own", words)
+                    .id();
+            service.settle();
+
+            EntryNotice again = service.events().getLast();
+            assertThat(again.sequence()).isGreaterThan(watched.sequence());
+            assertThat(again.name()).isEqualTo(watched.name());
+            assertThat(again.entry().wallet()).isEqualTo(imported);
+        }
+    }
+
+    @Test
+    void shouldAnnounceOnlyTheWholeExpiryOfALotThatASearchFinds() {
+        Day today = traders.issuer.day(0);
+        traders.issuer.issue(KEYS.get(1), 100, today);
+        chain.mine(250);
+        traders.issuer.issue(KEYS.get(1), 5, today);
+        traders.issuer.moveClockPast(today);
+        service.settle();
+
+        WalletId late = service.watch(KEYS.get(1));
+        service.list(BooksBench.filter(late), 10);
+        service.settle();
+
+        assertThat(service.events())
+                .map(event -> event.entry().posting())
+                .filteredOn(posting -> posting.kind() == EntryKind.EXPIRY)
+                .extracting(Posting::amount)
+                .containsExactly(-105L);
+    }
+
+    @Test
+    void shouldShowOnlyTheReferenceToTheWebhookOfAPayee() {
+        EntryNotice event = service.events().getFirst();
+        WalletId payer = new WalletId("payer");
+        RequestNote note = new RequestNote("order-1", Map.of("margin", "40"), "ab".repeat(16));
+        EntryNotice paid = new EntryNotice(
+                1,
+                event.network(),
+                event.entry(),
+                new EntryNotice.Request(new TransferId("0".repeat(32)), payer, note),
+                false);
+
+        assertThat(paid.forWebhookOf(null)).isEqualTo(paid.forWebhookOf(payer)).isEqualTo(paid);
+        assertThat(paid.forWebhookOf(guest).request())
+                .isEqualTo(new EntryNotice.Request(null, payer, new RequestNote("order-1", Map.of(), null)));
+    }
+
+    @Test
     void shouldSayThatThePastOfANewAccountIsMissing() {
         WalletId late = service.watch(KEYS.get(1));
         node.setDown(true);
@@ -255,6 +320,8 @@ class EntriesStoryTest {
         service.settle();
 
         assertThat(ofHolds()).containsExactly("hold -30 30", "hold -50 50", "release 6 -6", "take 0 -24");
+        assertThat(service.lists.page(BooksBench.filter(guest), null, 1, false).openedHeight() != null)
+                .isEqualTo(isPruned);
         assertThat(ofTraders(service.events())).isEqualTo(ledger(1));
         assertThat(service.list(BooksBench.filter(guest), 10)
                         .getFirst()

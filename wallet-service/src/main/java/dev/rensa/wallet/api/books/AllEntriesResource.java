@@ -54,6 +54,7 @@ public class AllEntriesResource {
     @Operation(summary = "Lists every change of the balances of all wallets, in coins and assets, the newest first")
     @APIResponse(responseCode = "200", description = "A page. One before the last can be short or empty")
     @APIResponse(responseCode = "404", description = "unknown-asset")
+    @APIResponse(responseCode = "422", description = "too-many-rows")
     @APIResponse(responseCode = "503", description = NOT_YET)
     @RecoveryNeeds({})
     public EntryViews.EntryPageView listEntries(
@@ -85,6 +86,7 @@ public class AllEntriesResource {
             description = "The entries, the newest first",
             content = @Content(mediaType = "text/csv", schema = @Schema(implementation = String.class)))
     @APIResponse(responseCode = "404", description = "unknown-asset")
+    @APIResponse(responseCode = "422", description = "too-many-rows")
     @APIResponse(responseCode = "503", description = NOT_YET)
     @RecoveryNeeds({})
     public Response getEntriesCsv(

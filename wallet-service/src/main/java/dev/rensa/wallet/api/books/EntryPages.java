@@ -167,9 +167,15 @@ public final class EntryPages {
         if (query.reference() == null) {
             return named;
         }
-        return transfers
-                .byReference(network.hash(), scope.sorted(), query.reference(), MAX_REQUESTS_PER_REFERENCE)
-                .stream()
+        List<TransferIndex.Signed> requests = transfers.byReference(
+                network.hash(), scope.sorted(), query.reference(), MAX_REQUESTS_PER_REFERENCE + 1);
+        if (requests.size() > MAX_REQUESTS_PER_REFERENCE) {
+            throw new ProblemException(
+                    WalletProblem.TOO_MANY_ROWS,
+                    "over " + MAX_REQUESTS_PER_REFERENCE
+                            + " transfers have this reference: list a period without it, and compare the references");
+        }
+        return requests.stream()
                 .map(TransferIndex.Signed::transaction)
                 .filter(transaction -> named == null || named.contains(transaction))
                 .collect(Collectors.toSet());

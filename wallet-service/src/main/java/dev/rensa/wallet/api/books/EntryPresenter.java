@@ -12,6 +12,7 @@ import dev.rensa.wallet.api.common.Presenter;
 import dev.rensa.wallet.entry.Entry;
 import dev.rensa.wallet.transfer.EntryNotice;
 import dev.rensa.wallet.transfer.RequestNote;
+import dev.rensa.wallet.transfer.TransferId;
 import jakarta.inject.Singleton;
 import java.io.IOException;
 import java.time.ZoneId;
@@ -86,6 +87,7 @@ public final class EntryPresenter {
         Hash hold = posting.hold();
         OperationLabel label = posting.label();
         RequestNote note = request == null ? RequestNote.NONE : request.note();
+        TransferId transfer = request == null ? null : request.transfer();
         int sign = isReversal ? -1 : 1;
         int decimals = decimals(entry);
         return new EntryViews.EntryView(
@@ -110,7 +112,7 @@ public final class EntryPresenter {
                 label.name(),
                 label.memo(),
                 entry.isFinal(),
-                request == null ? null : request.transfer().value(),
+                transfer == null ? null : transfer.value(),
                 note.reference(),
                 note.metadataIfAny(),
                 note.traceId());

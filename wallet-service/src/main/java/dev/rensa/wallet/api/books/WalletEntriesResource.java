@@ -59,6 +59,7 @@ public class WalletEntriesResource {
     @Operation(summary = "Lists every change of a wallet's balances, in coins and assets, the newest first")
     @APIResponse(responseCode = "200", description = "A page. One before the last can be short or empty")
     @APIResponse(responseCode = "404", description = "unknown-wallet, unknown-account or unknown-asset")
+    @APIResponse(responseCode = "422", description = "too-many-rows")
     @APIResponse(responseCode = "503", description = NOT_YET)
     @RecoveryNeeds({})
     public EntryViews.EntryPageView listWalletEntries(
@@ -92,6 +93,7 @@ public class WalletEntriesResource {
             description = "The entries, the newest first",
             content = @Content(mediaType = "text/csv", schema = @Schema(implementation = String.class)))
     @APIResponse(responseCode = "404", description = "unknown-wallet, unknown-account or unknown-asset")
+    @APIResponse(responseCode = "422", description = "too-many-rows")
     @APIResponse(responseCode = "503", description = NOT_YET)
     @RecoveryNeeds({})
     public Response getWalletEntriesCsv(

@@ -103,7 +103,7 @@ public class EventsResource {
             @HeaderParam("Last-Event-ID") @Nullable String lastId) {
         TransferFeed.Filter filter = filters.read(wallet, transfer, types);
         String place = lastId == null ? after : lastId;
-        EventPosition start = place == null ? streams.now() : EventPosition.of(place);
+        EventPosition start = place == null ? streams.now(filter) : EventPosition.of(place);
         // A revived key can have opened its stream before the wallet has noticed the rollback.
         Caller.Session session = caller.isAdministratorOfSettings()
                 ? caller.session()

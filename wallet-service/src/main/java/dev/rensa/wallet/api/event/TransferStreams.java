@@ -110,8 +110,22 @@ public final class TransferStreams implements AutoCloseable {
     }
 
     /** The position of a listener that wants all events from now on. */
-    EventPosition now() {
-        return EventPosition.in(feed, feed.last());
+    EventPosition now(TransferFeed.Filter filter) {
+        return resumable(EventPosition.in(feed, feed.last()), filter);
+    }
+
+    /**
+     * A listener that wants no entries gets no position on an entry's event. A replica of the former release does not
+     * know that event, and would answer with a gap.
+     */
+    private EventPosition resumable(EventPosition place, TransferFeed.Filter filter) {
+        long number = filter.wantsEntries() ? place.sequence() : feed.lastBesideEntries(place.sequence());
+        if (number == place.sequence()) {
+            return place;
+        }
+        EventPosition earlier = EventPosition.in(feed, number);
+        // If the database has gone back meanwhile, only the listener's own position shows that.
+        return place.within(feed).isPresent() ? earlier : place;
     }
 
     /**
@@ -205,7 +219,8 @@ public final class TransferStreams implements AutoCloseable {
             End end = end();
             announce(end);
             Optional<EventPosition> resumed = after.within(feed);
-            EventPosition from = resumed.orElseGet(() -> EventPosition.in(feed, end.sequence()));
+            EventPosition from =
+                    resumed.orElseGet(() -> resumable(EventPosition.in(feed, end.sequence()), listener.filter()));
             if (listener.send(new Line(from, null, resumed.isEmpty()))) {
                 follow(listener, from);
             }
@@ -233,7 +248,7 @@ public final class TransferStreams implements AutoCloseable {
             TransferFeed.Page page = reading.page();
             if (!reading.continues()) {
                 // The database went back. The page may come from either log, and the number belongs to the old one.
-                place = now();
+                place = now(listener.filter());
                 if (!listener.send(new Line(place, null, true))) {
                     return;
                 }
@@ -253,7 +268,7 @@ public final class TransferStreams implements AutoCloseable {
                 awaitBeyond(new End(reading.epoch(), place.sequence()));
             }
             if (System.nanoTime() - sentNanos >= TimeUnit.MILLISECONDS.toNanos(heartbeatMillis)) {
-                if (!listener.send(new Line(place, null, false))) {
+                if (!listener.send(new Line(resumable(place, listener.filter()), null, false))) {
                     return;
                 }
                 sentNanos = System.nanoTime();

@@ -237,7 +237,8 @@ class TransferStreamsTest {
     }
 
     private AssertSubscriber<TransferStreams.Line> listen(@Nullable Long after, long takes, Caller.Session who) {
-        return listen(after == null ? streams.now() : new EventPosition(null, after), takes, who);
+        return listen(
+                after == null ? streams.now(TransferFeed.Filter.ALL) : new EventPosition(null, after), takes, who);
     }
 
     private AssertSubscriber<TransferStreams.Line> listen(EventPosition after, long takes) {
@@ -263,6 +264,10 @@ class TransferStreamsTest {
 
     /** Steps without end, of which so many have happened. */
     private final class NumberedFeed implements TransferFeed {
+        @Override
+        public long lastBesideEntries(long sequence) {
+            return sequence;
+        }
 
         @Override
         public long last() {

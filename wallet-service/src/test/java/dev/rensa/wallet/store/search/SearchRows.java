@@ -93,9 +93,18 @@ final class SearchRows {
         insert(
                 sql,
                 "book_entry",
-                "place, book, kind, amount, balance, memo",
+                "place, book, kind, amount, balance, memo, transaction_id, event",
                 PAYMENTS,
-                n -> Sql.values(Posting.firstPlace(n), n == 10 ? n : 0, 2, 1, n, ""));
+                n -> Sql.values(
+                        Posting.firstPlace(n),
+                        n == 10 ? n : 0,
+                        2,
+                        1,
+                        n,
+                        n == 10 ? "rent" : "dues",
+                        key(n).toBytes(),
+                        n));
+        insert(sql, "book_block", "height, hash, at", PAYMENTS, n -> Sql.values(n, key(n).toBytes(), n));
         TransferRows.insert(
                 sql,
                 RowWriter.CURRENT,

@@ -7,6 +7,7 @@ import dev.rensa.protocol.asset.Day;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.Hash;
 import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.protocol.crypto.TransactionId;
 import dev.rensa.service.books.BookPeriod;
 import dev.rensa.service.books.Posting;
 import dev.rensa.wallet.asset.AssetChoice;
@@ -14,6 +15,10 @@ import dev.rensa.wallet.books.BookBlock;
 import dev.rensa.wallet.books.BookProgress;
 import dev.rensa.wallet.books.BookReader;
 import dev.rensa.wallet.books.BookStore;
+import dev.rensa.wallet.books.EntryEvents;
+import dev.rensa.wallet.books.EntryFilter;
+import dev.rensa.wallet.books.EntrySearch;
+import dev.rensa.wallet.entry.Entry;
 import dev.rensa.wallet.fixture.TestDatabase;
 import dev.rensa.wallet.key.Wallet;
 import dev.rensa.wallet.key.WalletId;
@@ -43,6 +48,7 @@ import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Set;
 import java.util.function.IntPredicate;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -253,6 +259,44 @@ class SearchTest {
         assertThat(cheaply(() -> store.covered(keys, false))).hasSize(2);
         assertThat(cheaply(() -> store.beginSearch(new BookProgress(0, BookBlock.NONE, null, false))))
                 .isFalse();
+    }
+
+    @Test
+    void shouldFindEntries() {
+        BookPeriod early = new BookPeriod(9, 12, ZoneOffset.UTC);
+        Set<TransactionId> tenth =
+                Set.of(TransactionId.fromHex(SearchRows.key(10).toHex()));
+
+        assertThat(entries(ALL, null, null, BookPeriod.ALWAYS)).hasSize(PAGE).startsWith(5_000L);
+        assertThat(entries(ALL, "dues", null, BookPeriod.ALWAYS)).hasSize(PAGE).startsWith(5_000L);
+        assertThat(entries(ALL, null, null, early)).containsExactly(11L, 10L, 9L);
+        assertThat(entries(SHOP, null, null, early)).containsExactly(11L, 9L);
+        assertThat(entries(List.of("w10"), null, null, BookPeriod.ALWAYS)).containsExactly(10L);
+        assertThat(entries(List.of("w10"), "dues", null, BookPeriod.ALWAYS)).isEmpty();
+        assertThat(entries(ALL, "rent", null, BookPeriod.ALWAYS)).containsExactly(10L);
+        assertThat(entries(SHOP, "rent", null, BookPeriod.ALWAYS)).isEmpty();
+        assertThat(entries(ALL, null, tenth, BookPeriod.ALWAYS)).containsExactly(10L);
+        long stamp = cheaply(() -> database.snapshot(sql -> EntryEvents.stamp(sql, 10)));
+        assertThat(stamp).isPositive();
+    }
+
+    /** The times of the first page. */
+    private List<Long> entries(List<String> wallets, String memo, Set<TransactionId> transactions, BookPeriod period) {
+        EntryFilter filter = new EntryFilter(
+                wallets.stream().map(WalletId::new).toList(),
+                null,
+                AssetChoice.EVERYTHING,
+                null,
+                memo,
+                null,
+                transactions,
+                period);
+        return cheaply(() -> database.snapshot(
+                        sql -> new EntrySearch(sql, database.dialect(), filter).page(null, PAGE, ROWS)))
+                .entries()
+                .stream()
+                .map(Entry::atMillis)
+                .toList();
     }
 
     @Test
