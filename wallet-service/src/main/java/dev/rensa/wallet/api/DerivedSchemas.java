@@ -21,6 +21,13 @@ import org.eclipse.microprofile.openapi.models.media.Schema.SchemaType;
 public final class DerivedSchemas implements OASFilter {
     private static final String LINE = "NewPayoutLine";
     private static final String EITHER = "TransferOrApproval";
+    private static final List<String> PAYING = List.of(
+            "transfers",
+            "operations",
+            "holds",
+            "holds/{holdId}/take",
+            "holds/{holdId}/accept",
+            "holds/{holdId}/release");
 
     @Override
     public void filterOpenAPI(OpenAPI document) {
@@ -30,8 +37,9 @@ public final class DerivedSchemas implements OASFilter {
                 .addSchema(EITHER, either(named(schemas, "TransferView"), named(schemas, "ApprovalView")));
         named(named(schemas, "NewPayout").getProperties(), "lines")
                 .setItems(OASFactory.createSchema().ref(LINE));
-        for (String path : List.of("/wallets/{id}/transfers", "/wallets/{id}/operations")) {
-            Operation payment = document.getPaths().getPathItem(path).getPOST();
+        for (String path : PAYING) {
+            Operation payment =
+                    document.getPaths().getPathItem("/wallets/{id}/" + path).getPOST();
             Content accepted = payment.getResponses().getAPIResponse("202").getContent();
             accepted.getMediaType("application/json")
                     .setSchema(OASFactory.createSchema().ref(EITHER));
@@ -39,15 +47,17 @@ public final class DerivedSchemas implements OASFilter {
     }
 
     private static Schema line(Schema transfer) {
-        Schema line = object("A line of a payout. It has exactly one of `amount`, `coins` and `quantity`")
+        Schema line = object("A line of a payout. It has exactly one of `amount`, `coins` and `quantity`."
+                        + " Only a line of the coin has `fee`, `urgency`, `reference` or `metadata`")
                 .required(transfer.getRequired())
                 .additionalPropertiesSchema(transfer.getAdditionalPropertiesSchema());
-        for (String name : List.of("recipient", "coins", "fee", "urgency", "memo")) {
+        for (String name : List.of("recipient", "coins", "fee", "urgency", "memo", "reference", "metadata")) {
             line.addProperty(name, named(transfer.getProperties(), name));
         }
         Schema amount = OASFactory.createSchema();
         amount.setAll(named(transfer.getProperties(), "amount").getAll());
-        Schema quantity = text("The amount of an asset as a decimal text").pattern(WalletInputs.QUANTITY);
+        Schema quantity =
+                text("The amount of the payout's `asset` as a decimal text").pattern(WalletInputs.QUANTITY);
         Schema lastDay = text("Expiry date of this issue, or `never`; the payout's when left out")
                 .pattern(WalletInputs.LAST_DAY);
         return line.addProperty("amount", amount.description("The amount, in mon or in the asset's smallest unit"))

@@ -3,6 +3,8 @@ package dev.rensa.wallet.api;
 import dev.rensa.service.description.CommonErrors;
 import dev.rensa.service.http.PreferHeader;
 import dev.rensa.wallet.api.caller.AccessSettings;
+import dev.rensa.wallet.api.common.WalletInputs;
+import dev.rensa.wallet.api.payment.NoteReader;
 import dev.rensa.wallet.transfer.NoticeType;
 import io.quarkus.smallrye.openapi.OpenApiFilter;
 import java.util.ArrayList;
@@ -57,7 +59,8 @@ public final class WalletDescription implements OASFilter {
     private static void describeWaiting(String path, Operation operation, PathItem item) {
         boolean waits = operation.equals(item.getGET())
                 ? path.matches(".*[{](transferId|payoutId|order|recoveryId)}")
-                : path.matches(".*/(transfers|operations|payouts|faucet|fee|cancel|sales|refunds|recoveries)");
+                : path.matches(
+                        ".*/(transfers|operations|holds|take|accept|release|payouts|faucet|fee|cancel|sales|refunds|recoveries)");
         if (waits) {
             operation.addParameter(OASFactory.createParameter()
                     .name(PreferHeader.NAME)
@@ -89,8 +92,31 @@ public final class WalletDescription implements OASFilter {
         schemas.forEach((name, schema) -> {
             if (name.startsWith("New") || name.equals("Unlock")) {
                 schema.getProperties().values().forEach(property -> describeText(property, PLAIN));
+                describeNote(schema.getProperties());
             }
         });
+    }
+
+    /** The limits of {@link NoteReader}. A wallet and a card have a reference too, but no metadata. */
+    private static void describeNote(Map<String, Schema> fields) {
+        Schema metadata = fields.get("metadata");
+        Schema reference = fields.get("reference");
+        if (metadata != null && reference != null) {
+            reference
+                    .pattern(WalletInputs.NAME_PATTERN)
+                    .minLength(1)
+                    .maxLength(NoteReader.MAX_REFERENCE)
+                    .description(
+                            "Your name for this payment, such as an order number. Transfers, entries and events show it, and lists find it."
+                                    + " It never reaches the ledger, and need not be unique");
+            metadata.maxProperties(NoteReader.MAX_ENTRIES)
+                    .propertyNames(OASFactory.createSchema().pattern(NoteReader.NAME))
+                    .additionalPropertiesSchema(OASFactory.createSchema()
+                            .addType(SchemaType.STRING)
+                            .pattern(PLAIN)
+                            .maxLength(NoteReader.MAX_VALUE))
+                    .description("Your further texts by their names. They stay private like `reference`");
+        }
     }
 
     /** Text uses the encoding that its media type names. All fields of a form are required. */

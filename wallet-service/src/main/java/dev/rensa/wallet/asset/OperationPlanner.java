@@ -1,5 +1,6 @@
 package dev.rensa.wallet.asset;
 
+import dev.rensa.protocol.api.Problem;
 import dev.rensa.protocol.api.asset.OperationView;
 import dev.rensa.protocol.asset.AssetDefinition;
 import dev.rensa.protocol.asset.AssetId;
@@ -26,6 +27,7 @@ import dev.rensa.protocol.transaction.AssetOperation.Revoke;
 import dev.rensa.protocol.transaction.AssetOperation.Send;
 import dev.rensa.protocol.transaction.HoldOperation;
 import dev.rensa.protocol.transaction.HoldTerms;
+import dev.rensa.protocol.transaction.Leg;
 import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.protocol.verdict.Rejection;
 import dev.rensa.protocol.verdict.RejectionReason;
@@ -107,6 +109,36 @@ public final class OperationPlanner {
             addClearing(planned);
         }
         return new Plan(planned, obstacles);
+    }
+
+    /** What an operation needs and what its account has, after {@link #plan} has found that too little. */
+    public Optional<Problem.Figures> shortage(OperationList list, int index) {
+        return switch (list.requested().get(index)) {
+            case Movement it
+            when !OperationList.takesAll(it) ->
+                Optional.of(figures(list.definition(it.asset()), it.amount(), lotsOf(it, list.definition(it.asset()))));
+            case HoldOperation.Place it -> shortage(list, it.terms().held());
+            case HoldOperation.Take it
+            when it.terms().hasPrice() -> shortage(list, it.terms().price());
+            default -> Optional.empty();
+        };
+    }
+
+    private Optional<Problem.Figures> shortage(OperationList list, Leg leg) {
+        if (leg.isCoins()) {
+            return Optional.empty();
+        }
+        AssetDefinition asset = list.definition(leg.asset());
+        return Optional.of(figures(
+                asset,
+                leg.amount(),
+                leg.lastDay().equals(Placeholders.ANY_LOT)
+                        ? unexpired(initial.sender(), leg.asset(), asset)
+                        : Set.of(new LotKey(initial.sender(), leg.asset(), leg.lastDay()))));
+    }
+
+    private Problem.Figures figures(AssetDefinition asset, long needed, Set<LotKey> held) {
+        return new Problem.Figures(asset.symbol(), asset.toQuantity(needed), asset.toQuantity(total(held)), null);
     }
 
     /** What each reclaim of everything finds when its turn comes, by its position. Obstacles are passed over. */
@@ -292,13 +324,12 @@ public final class OperationPlanner {
     }
 
     private Set<LotKey> unexpired(Movement requested, AssetDefinition definition) {
-        PublicKey holder = OperationView.holderOf(requested).orElse(initial.sender());
+        return unexpired(OperationView.holderOf(requested).orElse(initial.sender()), requested.asset(), definition);
+    }
+
+    private Set<LotKey> unexpired(PublicKey holder, AssetId asset, AssetDefinition definition) {
         Day today = definition.dayAt(initial.timeMillis());
-        return lots.subSet(
-                new LotKey(holder, requested.asset(), today),
-                true,
-                new LotKey(holder, requested.asset(), Day.NEVER),
-                true);
+        return lots.subSet(new LotKey(holder, asset, today), true, new LotKey(holder, asset, Day.NEVER), true);
     }
 
     private static Movement part(Movement requested, Day lastDay, long amount) {
@@ -310,10 +341,14 @@ public final class OperationPlanner {
         };
     }
 
-    private Rejection shortage(Movement requested, AssetDefinition definition) {
-        Set<LotKey> held = requested instanceof Revoke it
+    private Set<LotKey> lotsOf(Movement requested, AssetDefinition definition) {
+        return requested instanceof Revoke it
                 ? Set.of(new LotKey(it.holder(), it.asset(), it.lastDay()))
                 : unexpired(requested, definition);
+    }
+
+    private Rejection shortage(Movement requested, AssetDefinition definition) {
+        Set<LotKey> held = lotsOf(requested, definition);
         long available = total(held);
         String detail = OperationList.takesAll(requested)
                 ? "the holder has no " + definition.symbol() + " to reclaim"

@@ -4,6 +4,7 @@ import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.service.books.BookPeriod;
 import dev.rensa.wallet.asset.AssetChoice;
+import dev.rensa.wallet.transfer.TransferId;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -23,7 +24,29 @@ public record PaymentFilter(
         @Nullable String memo,
         @Nullable String state,
         @Nullable PublicKey counterparty,
-        BookPeriod period) {
+        BookPeriod period,
+        @Nullable String reference,
+        @Nullable Search search) {
+
+    /**
+     * A text that may be a transfer's id, its idempotency key, its reference or its transaction.
+     *
+     * @param ofTransaction the transfer whose transaction has this id, if one has
+     */
+    public record Search(String text, @Nullable TransferId ofTransaction) {}
+
+    /** Creates a filter without the conditions that only transfers have. */
+    public PaymentFilter(
+            BlockHash network,
+            List<String> wallets,
+            AssetChoice assets,
+            @Nullable String memo,
+            @Nullable String state,
+            @Nullable PublicKey counterparty,
+            BookPeriod period) {
+        this(network, wallets, assets, memo, state, counterparty, period, null, null);
+    }
+
     /** The {@code state} of all transfers that can still be paid. */
     public static final String OPEN = "open";
 
@@ -31,6 +54,11 @@ public record PaymentFilter(
     public static final String UNPAID = "unpaid";
 
     public PaymentFilter withoutMemo() {
-        return new PaymentFilter(network, wallets, assets, null, state, counterparty, period);
+        return new PaymentFilter(network, wallets, assets, null, state, counterparty, period, reference, search);
+    }
+
+    /** The same for transfers, with their further conditions. */
+    public PaymentFilter with(@Nullable String wantedReference, @Nullable Search wanted) {
+        return new PaymentFilter(network, wallets, assets, memo, state, counterparty, period, wantedReference, wanted);
     }
 }

@@ -74,7 +74,11 @@ final class ApprovalRequests {
                 false,
                 request.order() instanceof Order.Assets assets
                         ? new ApprovalOperations(assets.operations(), transfer.namesDeadline())
-                        : null);
+                        : null,
+                transfer.namesDeadline() && request.order() instanceof Order.Coins coins
+                        ? coins.expiresAtMillis()
+                        : null,
+                request.note());
         return approvals.add(approval, clock.millis() - Approval.MAX_AGE.toMillis())
                 ? Optional.of(approval)
                 : Optional.of(findEarlier(request).orElseThrow(ApprovalRequests::tooMany));

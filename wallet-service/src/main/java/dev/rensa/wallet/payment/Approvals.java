@@ -107,7 +107,7 @@ public final class Approvals {
         if (!approval.state().equals(Approval.APPROVED)) {
             throw decided(approval);
         }
-        Acceptance acceptance = transfers.accept(reader.apply(approval));
+        Acceptance acceptance = transfers.accept(reader.apply(approval).as(approval));
         if (acceptance.replayed()) {
             store.linkTransfer(id, acceptance.transfer().id().value());
         }

@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param urgency only without a fee
  * @param validUntil last height at which it may be mined; 0 for always
+ * @param validUntilMillis only without a height: when the wallet gives it up; 0 for never
  */
 public record CoinDraft(
         PublicKey recipient,
@@ -16,4 +17,9 @@ public record CoinDraft(
         String memo,
         @Nullable Amount fee,
         @Nullable String urgency,
-        @Nullable Long validUntil) {}
+        @Nullable Long validUntil,
+        @Nullable Long validUntilMillis) {
+    public CoinDraft until(@Nullable Long timeMillis) {
+        return new CoinDraft(recipient, amount, memo, fee, urgency, validUntil, timeMillis);
+    }
+}

@@ -13,6 +13,7 @@ import dev.rensa.wallet.payment.PayoutSubmitter.PreparedPayout;
 import dev.rensa.wallet.policy.Approval;
 import dev.rensa.wallet.transfer.Order;
 import dev.rensa.wallet.transfer.PayoutRequest;
+import dev.rensa.wallet.transfer.RequestNote;
 import dev.rensa.wallet.transfer.TransferRequest;
 import jakarta.inject.Singleton;
 import java.util.ArrayList;
@@ -51,7 +52,9 @@ public final class CoinPreparer {
         Order order = order(draft, network, sender);
         String hash = RequestHashes.of(from.index(), draft);
         return new PreparedTransfer(
-                new TransferRequest(network.hash(), from, order, key, hash, actor, approval), sender);
+                new TransferRequest(network.hash(), from, order, key, hash, actor, approval),
+                sender,
+                draft.validUntilMillis() != null);
     }
 
     /** Begins a payout. */
@@ -64,14 +67,21 @@ public final class CoinPreparer {
         if (draft.amount().mon() > Long.MAX_VALUE - fee.mon()) {
             throw new ProblemException(RejectionReason.AMOUNT_OUT_OF_RANGE, "amount plus fee exceeds 2^63 - 1 mon");
         }
-        Long given = draft.validUntil();
-        return new Order.Coins(
-                draft.recipient(),
-                draft.amount(),
-                fee,
-                given == null ? deadlines.lastHeight(network, sender.height()) : given,
-                draft.memo(),
-                given == null ? deadlines.expiresAtMillis(network) : Order.Coins.NO_EXPIRY);
+        Long height = draft.validUntil();
+        Long time = draft.validUntilMillis();
+        long lastHeight;
+        long expiresAtMillis;
+        if (time != null) {
+            lastHeight = time == Order.Coins.NO_EXPIRY ? 0 : deadlines.heightAfter(time, network, sender.height());
+            expiresAtMillis = time;
+        } else if (height != null) {
+            lastHeight = height;
+            expiresAtMillis = Order.Coins.NO_EXPIRY;
+        } else {
+            lastHeight = deadlines.lastHeight(network, sender.height());
+            expiresAtMillis = deadlines.expiresAtMillis(network);
+        }
+        return new Order.Coins(draft.recipient(), draft.amount(), fee, lastHeight, draft.memo(), expiresAtMillis);
     }
 
     /** Takes the lines of a payout one by one, so that the caller can report all wrong ones. Not thread-safe. */
@@ -81,6 +91,7 @@ public final class CoinPreparer {
         private final Network network;
         private final AccountView sender;
         private final List<CoinDraft> drafts = new ArrayList<>();
+        private final List<RequestNote> notes = new ArrayList<>();
         private final List<Order> orders = new ArrayList<>();
 
         private PayoutLines(Account from, Network network, AccountView sender) {
@@ -90,14 +101,16 @@ public final class CoinPreparer {
         }
 
         /** Adds a line, or refuses it with a {@link ProblemException}. */
-        public void add(CoinDraft line) {
+        public void add(CoinDraft line, RequestNote note) {
             orders.add(order(line, network, sender));
             drafts.add(line);
+            notes.add(note);
         }
 
         public PreparedPayout prepare(String key, String actor) {
-            String hash = RequestHashes.ofCoinPayout(from.index(), drafts);
-            return new PreparedPayout(new PayoutRequest(network.hash(), from, orders, key, hash, actor), sender);
+            String hash = RequestHashes.ofCoinPayout(from.index(), drafts, notes);
+            return new PreparedPayout(
+                    new PayoutRequest(network.hash(), from, orders, key, hash, actor, null, notes), sender);
         }
     }
 }

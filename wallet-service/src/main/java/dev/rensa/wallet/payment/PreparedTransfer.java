@@ -5,7 +5,9 @@ import dev.rensa.protocol.asset.AssetId;
 import dev.rensa.protocol.asset.Day;
 import dev.rensa.wallet.asset.PlanningInput;
 import dev.rensa.wallet.asset.PlanningState;
+import dev.rensa.wallet.policy.Approval;
 import dev.rensa.wallet.transfer.Order;
+import dev.rensa.wallet.transfer.RequestNote;
 import dev.rensa.wallet.transfer.TransferRequest;
 import java.time.Duration;
 import java.util.Objects;
@@ -16,11 +18,11 @@ import java.util.function.LongUnaryOperator;
  * A transfer request whose defaults are resolved.
  *
  * @param sender the sending account as a node sees it
- * @param namesDeadline whether the requester gave the deadline of its operations
+ * @param namesDeadline whether the requester gave its deadline as a time
  */
 public record PreparedTransfer(TransferRequest request, AccountView sender, boolean namesDeadline) {
 
-    /** A transfer that is not stored with a deadline of assets. */
+    /** A transfer whose deadline no approval must keep. */
     public PreparedTransfer(TransferRequest request, AccountView sender) {
         this(request, sender, false);
     }
@@ -47,6 +49,16 @@ public record PreparedTransfer(TransferRequest request, AccountView sender, bool
     /** Operations that outlast any outage. */
     public PreparedTransfer withoutDeadline() {
         return withDeadline(_ -> 0);
+    }
+
+    /** Adds the client's note, which is a part of the request's hash. */
+    public PreparedTransfer noted(RequestNote note) {
+        return with(request.with(note, RequestHashes.noted(request.requestHash(), note)));
+    }
+
+    /** Takes the note and the hash of the approved request. An erasure may have changed the note since. */
+    PreparedTransfer as(Approval approval) {
+        return with(request.with(approval.note(), approval.requestHash()));
     }
 
     private PreparedTransfer with(TransferRequest changed) {

@@ -8,12 +8,14 @@ import dev.rensa.protocol.transaction.AssetOperation;
 import dev.rensa.protocol.transaction.ShopMark;
 import dev.rensa.wallet.asset.OperationBytes;
 import dev.rensa.wallet.asset.Validity;
+import dev.rensa.wallet.transfer.RequestNote;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.stream.Gatherers;
 import org.jspecify.annotations.Nullable;
@@ -39,12 +41,16 @@ public final class RequestHashes {
                 Objects.toString(draft.urgency(), LEFT_OUT),
                 Objects.toString(draft.validUntil(), LEFT_OUT),
                 draft.memo());
-        return HexFormat.of().formatHex(Sha256.hash(bytes(text)));
+        String deadline = draft.validUntilMillis() == null ? "" : "\0" + draft.validUntilMillis();
+        return HexFormat.of().formatHex(Sha256.hash(bytes(text + deadline)));
     }
 
-    public static String ofCoinPayout(int account, List<CoinDraft> lines) {
+    /** Takes one note for each line. */
+    public static String ofCoinPayout(int account, List<CoinDraft> lines, List<RequestNote> notes) {
         MessageDigest digest = Sha256.newDigest();
-        lines.forEach(line -> digest.update(bytes(of(account, line) + "\n")));
+        for (int line = 0; line < lines.size(); line++) {
+            digest.update(bytes(noted(of(account, lines.get(line)), notes.get(line)) + "\n"));
+        }
         return HexFormat.of().formatHex(digest.digest());
     }
 
@@ -81,5 +87,15 @@ public final class RequestHashes {
 
     private static byte[] bytes(String text) {
         return text.getBytes(StandardCharsets.UTF_8);
+    }
+
+    /** The hash of a request with a note. Each attempt has a trace of its own, so that does not count. */
+    public static String noted(String hash, RequestNote note) {
+        if (note.reference() == null && note.metadata().isEmpty()) {
+            return hash;
+        }
+        StringJoiner text = new StringJoiner("\0").add(hash).add(Objects.toString(note.reference(), ""));
+        note.metadata().forEach((name, value) -> text.add(name).add(value));
+        return HexFormat.of().formatHex(Sha256.hash(bytes(text.toString())));
     }
 }

@@ -1,5 +1,6 @@
 package dev.rensa.wallet.policy;
 
+import dev.rensa.wallet.transfer.RequestNote;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
@@ -12,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param state {@link #WAITING}, {@link #APPROVED} or {@link #REFUSED}
  * @param transferId the transfer that it became
  * @param operations null for a payment of coins
+ * @param coinsValidUntilMillis the requester's deadline. It is not in the JSON, because release 0.8 must read that
  */
 public record Approval(
         String id,
@@ -27,7 +29,44 @@ public record Approval(
         @Nullable Long decidedAtMillis,
         @Nullable String transferId,
         boolean restored,
-        @Nullable ApprovalOperations operations) {
+        @Nullable ApprovalOperations operations,
+        @Nullable Long coinsValidUntilMillis,
+        RequestNote note) {
+
+    /** Creates an approval without a note, and without a deadline of coins. */
+    public Approval(
+            String id,
+            String network,
+            String wallet,
+            String request,
+            @Nullable String idempotencyKey,
+            String requestHash,
+            String state,
+            String requestedBy,
+            long createdAtMillis,
+            @Nullable String decidedBy,
+            @Nullable Long decidedAtMillis,
+            @Nullable String transferId,
+            boolean restored,
+            @Nullable ApprovalOperations operations) {
+        this(
+                id,
+                network,
+                wallet,
+                request,
+                idempotencyKey,
+                requestHash,
+                state,
+                requestedBy,
+                createdAtMillis,
+                decidedBy,
+                decidedAtMillis,
+                transferId,
+                restored,
+                operations,
+                null,
+                RequestNote.NONE);
+    }
 
     public static final String WAITING = "awaiting-approval";
     public static final String APPROVED = "approved";

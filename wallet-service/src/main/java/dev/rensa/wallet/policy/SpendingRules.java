@@ -84,10 +84,10 @@ public final class SpendingRules {
                             + asset.symbol() + ": ask an administrator to remove its `maxTransfer` and `maxDay` first");
         }
         if (most != null && spending.units() > most) {
+            String detail = asset.format(spending.units()) + " are more than this wallet's limit of "
+                    + asset.format(most) + " for one transfer";
             throw new ProblemException(
-                    WalletProblem.TRANSFER_LIMIT,
-                    asset.format(spending.units()) + " are more than this wallet's limit of " + asset.format(most)
-                            + " for one transfer");
+                    WalletProblem.TRANSFER_LIMIT.problem(detail).withFigures(figures(asset, spending.units(), most)));
         }
     }
 
@@ -212,7 +212,14 @@ public final class SpendingRules {
         String limit = asset == null ? Amount.inWords(claim.maxDay()) : asset.format(claim.maxDay());
         Problem problem = WalletProblem.DAY_LIMIT.problem(amount + " exceed the rest of this wallet's limit of " + limit
                 + " within 24 hours: wait, or ask an administrator to change the policy");
-        return new ProblemException(asset == null ? problem.withLimit(claim.amount(), claim.maxDay()) : problem);
+        return new ProblemException(
+                asset == null
+                        ? problem.withLimit(claim.amount(), claim.maxDay())
+                        : problem.withFigures(figures(asset, claim.amount(), claim.maxDay())));
+    }
+
+    private static Problem.Figures figures(AssetDefinition asset, long needed, long limit) {
+        return new Problem.Figures(asset.symbol(), asset.toQuantity(needed), null, asset.toQuantity(limit));
     }
 
     private static void requireNoApproval(String wallet, Policy policy, Spending payment) {

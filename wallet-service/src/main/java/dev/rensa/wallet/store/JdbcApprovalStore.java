@@ -9,8 +9,10 @@ import dev.rensa.wallet.policy.ApprovalOperations;
 import dev.rensa.wallet.policy.ApprovalStore;
 import dev.rensa.wallet.store.limit.SpentSums;
 import dev.rensa.wallet.store.record.AssetColumns;
+import dev.rensa.wallet.store.record.NoteColumns;
 import dev.rensa.wallet.transfer.Attempt;
 import jakarta.inject.Singleton;
+import java.sql.JDBCType;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
@@ -24,8 +26,8 @@ import org.jspecify.annotations.Nullable;
 public final class JdbcApprovalStore implements ApprovalStore {
 
     private static final String SELECT = "SELECT id, network, wallet_id, request, idempotency_key, request_hash, state,"
-            + " requested_by, created_at, decided_by, decided_at, transfer_id, restored, operations, names_deadline"
-            + " FROM approval";
+            + " requested_by, created_at, decided_by, decided_at, transfer_id, restored, operations, names_deadline,"
+            + " valid_until, " + NoteColumns.NAMES + " FROM approval";
 
     /** Waits, or was approved and became no transfer yet. */
     static final String OPEN =
@@ -34,7 +36,7 @@ public final class JdbcApprovalStore implements ApprovalStore {
     private static final String INSERT = Sql.insert(
                     "approval",
                     "id, network, wallet_id, request, idempotency_key, request_hash, state, requested_by, created_at,"
-                            + " restored, operations, asset_ids, names_deadline")
+                            + " restored, operations, asset_ids, names_deadline, valid_until, " + NoteColumns.NAMES)
             + " ON CONFLICT DO NOTHING";
 
     private static final String COUNT_WAITING =
@@ -73,7 +75,9 @@ public final class JdbcApprovalStore implements ApprovalStore {
                     approval.restored() ? 1 : 0,
                     awaiting == null ? null : AssetColumns.encode(awaiting.list()),
                     awaiting == null ? null : assetIds(awaiting),
-                    awaiting != null && awaiting.namesDeadline() ? 1 : 0);
+                    awaiting != null && awaiting.namesDeadline() ? 1 : 0,
+                    Sql.typed(approval.coinsValidUntilMillis(), JDBCType.BIGINT),
+                    NoteColumns.values(approval.note()));
             return added == 1;
         });
     }
@@ -204,6 +208,8 @@ public final class JdbcApprovalStore implements ApprovalStore {
                 operations == null
                         ? null
                         : new ApprovalOperations(
-                                AssetColumns.operations(operations), row.getInt("names_deadline") != 0));
+                                AssetColumns.operations(operations), row.getInt("names_deadline") != 0),
+                Sql.nullableLong(row, "valid_until"),
+                NoteColumns.read(row));
     }
 }

@@ -10,6 +10,7 @@ import dev.rensa.wallet.store.record.LogEntry;
 import dev.rensa.wallet.store.record.PaidPlan;
 import dev.rensa.wallet.store.record.ReceivedRows;
 import dev.rensa.wallet.store.record.ReceivedStep;
+import dev.rensa.wallet.store.record.StepFacts;
 import dev.rensa.wallet.store.record.StoredTransfer;
 import dev.rensa.wallet.store.record.TransferRows;
 import dev.rensa.wallet.store.search.Conditions;
@@ -45,7 +46,8 @@ final class PaymentEvents {
     /** Adds the number of resets that the network had before the transfer. */
     private static final String SELECT_SENT = "SELECT " + TransferRows.SELECTED
             + ", COALESCE(resets_before, (SELECT resets FROM network JOIN network_number AS known"
-            + " ON known.hash = unhex(network.hash) WHERE known.number = sent.network), 0) AS resets, former_plans FROM sent";
+            + " ON known.hash = unhex(network.hash) WHERE known.number = sent.network), 0) AS resets,"
+            + " former_plans, former_payments, step_reasons FROM sent";
 
     private static final String SELECT_RECEIVED =
             "SELECT " + ReceivedRows.SELECTED + ", watcher_id, watcher_index, watched_until FROM received";
@@ -104,7 +106,8 @@ final class PaymentEvents {
         StoredTransfer stored = TransferRows.readWithHistory(row);
         Transfer transfer = stored.transfer();
         String subject = subject(transfer, row.getLong("resets"));
-        byte[] formerPlans = row.getBytes("former_plans");
+        Past past =
+                new Past(row.getBytes("former_plans"), row.getBytes("former_payments"), row.getBytes("step_reasons"));
         List<Notice> notices = new ArrayList<>();
         entries.forEach((number, entry) -> {
             List<TransferEvent> alike = stored.history().stream()
@@ -114,18 +117,21 @@ final class PaymentEvents {
             String name = entry.hasTimedId()
                     ? name(transfer.id().value(), step.version(), step.atMillis())
                     : name(subject, step.state().code(), alike.size() - 1);
-            notices.add(notice(number, transfer, step, name, formerPlans));
+            notices.add(notice(number, transfer, step, name, past));
         });
         return notices;
     }
 
+    /** The columns with what earlier events show. */
+    @SuppressWarnings("ArrayRecordComponent") // It is never compared.
+    private record Past(byte @Nullable [] plans, byte @Nullable [] payments, byte @Nullable [] reasons) {}
+
     /** From its block on, a transfer of assets shows the operations that were paid. */
-    private static TransferNotice notice(
-            long number, Transfer transfer, TransferEvent step, String name, byte @Nullable [] formerPlans) {
+    private static TransferNotice notice(long number, Transfer transfer, TransferEvent step, String name, Past past) {
         Order order = transfer.order();
         List<Obstacle> obstacles = List.of();
         if (PaidPlan.isShownIn(step.state()) && order instanceof Order.Assets assets) {
-            PaidPlan paid = PaidPlan.at(step.version(), transfer, formerPlans);
+            PaidPlan paid = PaidPlan.at(step.version(), transfer, past.plans());
             order = paid.operations().isEmpty() ? order : assets.withPlan(paid.operations());
             obstacles = paid.obstacles();
         }
@@ -140,7 +146,10 @@ final class PaymentEvents {
                 order,
                 transfer.request().idempotencyKey(),
                 name,
-                obstacles);
+                obstacles,
+                PaidPlan.isShownIn(step.state()) ? StepFacts.paidAt(step.version(), transfer, past.payments()) : null,
+                StepFacts.reasonAt(step.version(), transfer, past.reasons()),
+                transfer.request().note());
     }
 
     /** The subject is the request, because a request that was forgotten and repeated has a new transfer id. */

@@ -3,6 +3,7 @@ package dev.rensa.wallet.store;
 import dev.rensa.service.database.Sql;
 import dev.rensa.wallet.store.record.EventLog;
 import dev.rensa.wallet.store.record.LogEntry;
+import dev.rensa.wallet.store.record.StepFacts;
 import dev.rensa.wallet.store.record.StoredTransfer;
 import dev.rensa.wallet.store.record.TransferChange;
 import dev.rensa.wallet.store.record.TransferRows;
@@ -39,6 +40,7 @@ final class TransitionWriter {
         new TransferUpdates(sql, database.dialect(), database.listener())
                 .write(changes.stream().filter(change -> !change.isNew()).toList());
         insert(sql, database, changes.stream().filter(TransferChange::isNew).toList());
+        StepFacts.writeReasons(sql, database.dialect(), transitions);
         for (Transition transition : transitions) {
             String approval = transition.approval();
             if (approval != null

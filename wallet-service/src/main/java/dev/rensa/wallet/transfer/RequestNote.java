@@ -26,4 +26,8 @@ public record RequestNote(
     public @Nullable Map<String, String> metadataIfAny() {
         return metadata.isEmpty() ? null : metadata;
     }
+
+    public RequestNote tracedBy(String trace) {
+        return new RequestNote(reference, metadata, trace);
+    }
 }

@@ -49,7 +49,7 @@ class DeadlinesTest {
 
     private List<Long> deadline(Nodes nodes, Wallet wallet, Long validUntil) {
         Account from = wallet.accounts().getFirst();
-        CoinDraft draft = new CoinDraft(from.key(), Amount.ofMon(5), "", null, null, validUntil);
+        CoinDraft draft = new CoinDraft(from.key(), Amount.ofMon(5), "", null, null, validUntil, null);
         Deadlines deadlines = new Deadlines(Duration.ofHours(1), 50, clock);
         Order.Coins order =
                 (Order.Coins) new CoinPreparer(nodes, new AccountViews(nodes, clock), new Fees(nodes, clock), deadlines)

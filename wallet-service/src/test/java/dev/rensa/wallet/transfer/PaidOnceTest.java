@@ -284,7 +284,9 @@ class PaidOnceTest {
                 tracker::height,
                 () -> tracker.reconciliation().missingBlocks());
         assertThat(waits()).containsExactly(RecoveryWait.NODE);
-        assertThat(new TransferPresenter(presenter).transfer(lost, null).reasonCode())
+        assertThat(new TransferPresenter(presenter, _ -> Optional.empty())
+                        .transfer(lost, null)
+                        .reasonCode())
                 .isEqualTo(Transfer.RECONCILING);
 
         Transfer queued = pay("queued", OTHER, 7);

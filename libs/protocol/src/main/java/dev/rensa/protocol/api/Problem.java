@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param limitMon the limit in coins that the payment would exceed
  * @param outcome {@link #UNPAID} or {@link #KEY_USED}; absent if an earlier attempt of the request may have been accepted
  * @param traceId the id under which the wallet logs the request; absent in the answers of other services
+ * @param figures what a refused payment needs, in the same form for coins and assets
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record Problem(
@@ -35,7 +36,8 @@ public record Problem(
         @Nullable Long reservedMon,
         @Nullable Long limitMon,
         @Nullable String outcome,
-        @Nullable String traceId) {
+        @Nullable String traceId,
+        @Nullable Figures figures) {
 
     /** Media type of a problem document. */
     public static final String MEDIA_TYPE = "application/problem+json";
@@ -45,6 +47,20 @@ public record Problem(
 
     /** The idempotency key or the order number belongs to a request that was accepted earlier. */
     public static final String KEY_USED = "key-used";
+
+    /**
+     * The amounts of a refused payment, as decimal texts.
+     *
+     * @param symbol of the coin or of the asset
+     * @param needed for the coin with the fee
+     * @param available what the account could pay, if that is too little
+     * @param limit the limit that the payment would exceed
+     */
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    public record Figures(String symbol,
+            String needed,
+            @Nullable String available,
+            @Nullable String limit) {}
 
     /** The problem document of a rejection. */
     public static Problem of(int status, Rejection rejection) {
@@ -67,7 +83,8 @@ public record Problem(
                 reservedMon,
                 limitMon,
                 outcome,
-                traceId);
+                traceId,
+                figures);
     }
 
     /** The same problem in other words. */
@@ -85,20 +102,41 @@ public record Problem(
                 reservedMon,
                 limitMon,
                 outcome,
-                traceId);
+                traceId,
+                figures);
     }
 
     /** The same with the figures of an account that has too few coins. */
     public Problem withShortage(long needed, long available, long reserved) {
         return new Problem(
                 type, title, status, detail, code, operation, cause, needed, available, reserved, null, outcome,
-                traceId);
+                traceId, figures);
     }
 
     /** The same with the figures of a limit in coins. */
     public Problem withLimit(long needed, long limit) {
         return new Problem(
-                type, title, status, detail, code, operation, cause, needed, null, null, limit, outcome, traceId);
+                type, title, status, detail, code, operation, cause, needed, null, null, limit, outcome, traceId,
+                figures);
+    }
+
+    /** The same with the amounts of the refused payment. */
+    public Problem withFigures(Figures amounts) {
+        return new Problem(
+                type,
+                title,
+                status,
+                detail,
+                code,
+                operation,
+                cause,
+                neededMon,
+                availableMon,
+                reservedMon,
+                limitMon,
+                outcome,
+                traceId,
+                amounts);
     }
 
     /** The same with what is known of all attempts of the request. */
@@ -116,7 +154,8 @@ public record Problem(
                 reservedMon,
                 limitMon,
                 known,
-                traceId);
+                traceId,
+                figures);
     }
 
     /** The same as the answer to a request with this trace id. */
@@ -134,7 +173,8 @@ public record Problem(
                 reservedMon,
                 limitMon,
                 outcome,
-                id);
+                id,
+                figures);
     }
 
     /** A problem document with a code of a service's own. */
@@ -147,6 +187,7 @@ public record Problem(
                 status,
                 detail,
                 code,
+                null,
                 null,
                 null,
                 null,

@@ -25,6 +25,7 @@ final class ProblemSchema {
             switch (component.type().name().withoutPackagePrefix()) {
                 case "String" -> field.addType(SchemaType.STRING);
                 case "Long" -> field.addType(SchemaType.INTEGER).format("int64");
+                case "Problem$Figures" -> describeFigures(field);
                 default -> field.addType(SchemaType.INTEGER).format("int32");
             }
             if (component.name().equals("code")) {
@@ -33,6 +34,19 @@ final class ProblemSchema {
             problem.addProperty(component.name(), field);
         }
         return problem;
+    }
+
+    private static void describeFigures(Schema figures) {
+        figures.addType(SchemaType.OBJECT)
+                .required(List.of("symbol", "needed"))
+                .addProperty("symbol", text("Symbol of the coin or of the asset"))
+                .addProperty("needed", text("What the payment needs; for the coin with the fee"))
+                .addProperty("available", text("What the account could pay, if that is too little"))
+                .addProperty("limit", text("The limit that the payment would exceed"));
+    }
+
+    private static Schema text(String description) {
+        return OASFactory.createSchema().addType(SchemaType.STRING).description(description);
     }
 
     private static List<String> codes(IndexView index) {

@@ -9,9 +9,11 @@ import dev.rensa.protocol.transaction.AssetBody;
 import dev.rensa.protocol.transaction.Memo;
 import dev.rensa.service.http.NullRefusal;
 import dev.rensa.service.http.ProblemException;
+import dev.rensa.wallet.api.common.NotedBody;
 import dev.rensa.wallet.api.common.WalletInputs;
 import dev.rensa.wallet.asset.Validity;
 import java.util.List;
+import java.util.Map;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
@@ -34,7 +36,11 @@ public final class AssetBodies {
             JsonNode validUntilMillis,
 
             @Schema(required = true, minItems = 1, maxItems = AssetBody.MAX_OPERATIONS) @Nullable
-            List<@Nullable NewOperation> operations) {}
+            List<@Nullable NewOperation> operations,
+
+            @Nullable String reference,
+            @Nullable Map<String, @Nullable String> metadata)
+            implements NotedBody {}
 
     /** One operation. A field that its kind does not have is refused. */
     public record NewOperation(

@@ -106,9 +106,7 @@ public class HoldListResource {
                 counterparty == null ? null : RequestReader.address(counterparty, "counterparty", presenter.prefix());
         AssetId only = asset == null || asset.equals(AssetLookup.ALL)
                 ? null
-                : asset.equals(HoldApi.COINS)
-                        ? AssetId.ZERO
-                        : lookup.definition(asset).id();
+                : lookup.isCoin(asset) ? AssetId.ZERO : lookup.definition(asset).id();
         Holds.Page page = holds.page(
                 direction.equals("incoming") ? new HoldQuery(other, own, only) : new HoldQuery(own, other, only),
                 after,
@@ -138,6 +136,6 @@ public class HoldListResource {
     }
 
     private HoldPresenter shown() {
-        return new HoldPresenter(presenter.prefix(), assets::definition);
+        return new HoldPresenter(presenter.prefix(), presenter.coinName(), assets::definition);
     }
 }

@@ -14,10 +14,7 @@ import java.time.Duration;
 import java.util.function.Function;
 
 /** Shows holds. */
-public record HoldPresenter(String prefix, Function<AssetId, AssetDefinition> definitions) {
-
-    /** The unit of coins in the fields that name an asset. No asset can have this symbol. */
-    private static final String MON = "MON";
+public record HoldPresenter(String prefix, String coinSymbol, Function<AssetId, AssetDefinition> definitions) {
 
     public HoldViews.WalletHoldView hold(HoldTerms terms) {
         return hold(terms, true);
@@ -39,7 +36,8 @@ public record HoldPresenter(String prefix, Function<AssetId, AssetDefinition> de
 
     private HoldViews.WalletLegView leg(Leg leg, long amount) {
         if (leg.isCoins()) {
-            return new HoldViews.WalletLegView(amount, Amount.ofMon(amount).toCoins(), null, null, null, null, null);
+            String coins = Amount.ofMon(amount).toCoins();
+            return new HoldViews.WalletLegView(amount, coins, null, coinSymbol, Amount.COIN_DECIMALS, coins, null);
         }
         AssetDefinition asset = definitions.apply(leg.asset());
         String lastDay = leg.lastDay().equals(Placeholders.ANY_LOT)
@@ -70,8 +68,8 @@ public record HoldPresenter(String prefix, Function<AssetId, AssetDefinition> de
         return new AssetViews.WalletOperationView(
                 kind,
                 operation.asset().toHex(),
-                asset == null ? MON : asset.symbol(),
-                asset == null ? 0 : asset.decimals(),
+                asset == null ? coinSymbol : asset.symbol(),
+                asset == null ? Amount.COIN_DECIMALS : asset.decimals(),
                 null,
                 null,
                 null,

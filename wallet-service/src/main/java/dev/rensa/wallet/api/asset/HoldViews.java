@@ -10,7 +10,7 @@ public final class HoldViews {
 
     private HoldViews() {}
 
-    /** An amount of coins, or of one asset with one expiry date. Coins have {@code coins}, and assets the other fields. */
+    /** An amount of coins, or of one asset with one expiry date. Only coins have {@code coins}, and only assets {@code asset}. */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record WalletLegView(
             long amount,

@@ -29,6 +29,7 @@ public final class OperationPresenter {
     private static final String LEFT_OUT = "left-out";
 
     private final String prefix;
+    private final String coinSymbol;
     private final PublicKey sender;
     private final PublicKey account;
 
@@ -47,8 +48,9 @@ public final class OperationPresenter {
             @Nullable String code,
             @Nullable String detail) {}
 
-    public OperationPresenter(String prefix, PublicKey sender, PublicKey account) {
+    public OperationPresenter(String prefix, String coinSymbol, PublicKey sender, PublicKey account) {
         this.prefix = prefix;
+        this.coinSymbol = coinSymbol;
         this.sender = sender;
         this.account = account;
     }
@@ -104,7 +106,8 @@ public final class OperationPresenter {
             Remark remark) {
         AssetOperation first = parts.isEmpty() ? requested : parts.getFirst();
         if (first instanceof HoldOperation hold) {
-            return new HoldPresenter(prefix, definitions).operation(hold, !parts.isEmpty(), account, remark);
+            return new HoldPresenter(prefix, coinSymbol, definitions)
+                    .operation(hold, !parts.isEmpty(), account, remark);
         }
         AssetDefinition definition = definitions.apply(requested.asset());
         OperationView plain = OperationView.of(first, prefix);

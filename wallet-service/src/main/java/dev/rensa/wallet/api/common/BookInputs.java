@@ -44,6 +44,19 @@ public final class BookInputs {
     public @interface ByRequestKey {}
 
     @Retention(RetentionPolicy.RUNTIME)
+    @Schema(
+            description = "Only transfers with exactly this `reference`. `asset` is then `all` when left out",
+            minLength = 1)
+    public @interface ByTransferReference {}
+
+    @Retention(RetentionPolicy.RUNTIME)
+    @Schema(
+            description = "Only transfers that have exactly this text as their id, `Idempotency-Key`, `reference` or"
+                    + " transaction. `asset` is then `all` when left out",
+            minLength = 1)
+    public @interface BySearch {}
+
+    @Retention(RetentionPolicy.RUNTIME)
     @Schema(description = "Whether to include the lines of payouts")
     public @interface WithPayouts {}
 

@@ -1,6 +1,7 @@
 package dev.rensa.wallet.api.common;
 
 import dev.rensa.protocol.address.Address;
+import dev.rensa.protocol.api.route.HoldApi;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.wallet.node.Network;
@@ -44,6 +45,11 @@ public final class Presenter {
 
     public String address(PublicKey key) {
         return new Address(prefix(), key).toString();
+    }
+
+    /** The symbol of the network's coin. Until a node has reported it, it is the word that requests also take. */
+    public String coinName() {
+        return nodes.network().map(Network::coinSymbol).orElse(HoldApi.COINS);
     }
 
     /** Prefix of the network's addresses. */

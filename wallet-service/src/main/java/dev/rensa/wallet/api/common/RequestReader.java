@@ -41,7 +41,7 @@ public final class RequestReader {
         if (hasMon == hasCoins) {
             throw ProblemException.malformed(
                     hasMon
-                            ? "give either `amount` (an integer of mon) or `coins` (a decimal text), not both"
+                            ? "give either `amount` (an integer of mon) or a decimal text of coins, not both"
                             : "give `amount` (an integer of mon) or `coins` (a decimal text such as \"1.5\")");
         }
         long value = mon != null && hasMon ? integer(mon, "amount", Long.MIN_VALUE) : coins(coins);
@@ -50,6 +50,25 @@ public final class RequestReader {
                     RejectionReason.AMOUNT_NOT_POSITIVE, "the amount must be at least 1 mon, got " + value + " mon");
         }
         return Amount.ofMon(value);
+    }
+
+    /** Returns a {@code quantity} of the coin as a value of {@code coins}. Its refusals are those of an asset. */
+    public static @Nullable JsonNode asCoins(@Nullable JsonNode quantity, @Nullable JsonNode coins) {
+        if (quantity == null || quantity.isNull()) {
+            return coins;
+        }
+        if (isGiven(coins)) {
+            throw ProblemException.malformed("give either `quantity` or `coins`, not both");
+        }
+        String text = quantity.isTextual() ? quantity.textValue().strip() : "";
+        if (!text.matches("-?[0-9]{1,30}([.][0-9]{1,30})?")) {
+            throw ProblemException.malformed("the field `quantity` must be a decimal text such as \"1.5\"");
+        }
+        if (new BigDecimal(text).stripTrailingZeros().scale() > Amount.COIN_DECIMALS) {
+            throw new ProblemException(
+                    RejectionReason.TOO_MANY_DECIMALS, "the coin has at most " + Amount.COIN_DECIMALS + " decimals");
+        }
+        return quantity;
     }
 
     public static PublicKey address(@Nullable String text, String field, String prefix) {
@@ -141,7 +160,7 @@ public final class RequestReader {
         } catch (ArithmeticException e) {
             throw new ProblemException(
                     RejectionReason.AMOUNT_OUT_OF_RANGE,
-                    "`coins` has more than " + Amount.COIN_DECIMALS + " decimals or exceeds 2^63 - 1 mon");
+                    "the number of coins has more than " + Amount.COIN_DECIMALS + " decimals or exceeds 2^63 - 1 mon");
         }
     }
 }

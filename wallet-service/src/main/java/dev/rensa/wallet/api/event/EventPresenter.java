@@ -4,7 +4,7 @@ import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.wallet.api.asset.OperationPresenter;
 import dev.rensa.wallet.api.books.EntryPresenter;
 import dev.rensa.wallet.api.common.Presenter;
-import dev.rensa.wallet.api.payment.CoinFields;
+import dev.rensa.wallet.api.payment.PaymentFields;
 import dev.rensa.wallet.api.payment.ReceivedPresenter;
 import dev.rensa.wallet.received.ReceivedPayment;
 import dev.rensa.wallet.transfer.DivergenceNotice;
@@ -12,6 +12,7 @@ import dev.rensa.wallet.transfer.EntryNotice;
 import dev.rensa.wallet.transfer.Notice;
 import dev.rensa.wallet.transfer.Order;
 import dev.rensa.wallet.transfer.ReceivedNotice;
+import dev.rensa.wallet.transfer.RequestNote;
 import dev.rensa.wallet.transfer.TransferEvent;
 import dev.rensa.wallet.transfer.TransferNotice;
 import jakarta.inject.Singleton;
@@ -71,11 +72,14 @@ public final class EventPresenter {
 
     private EventViews.TransferStepView step(TransferNotice notice) {
         TransferEvent event = notice.event();
-        CoinFields coins = CoinFields.of(notice.order(), notice.sender());
+
         OperationPresenter.Shown shown = notice.order() instanceof Order.Assets assets
-                ? new OperationPresenter(presenter.prefix(), notice.sender(), notice.sender())
+                ? new OperationPresenter(presenter.prefix(), presenter.coinName(), notice.sender(), notice.sender())
                         .show(assets.operations(), assets.operations().plan(), notice.obstacles())
                 : null;
+        PaymentFields fields = PaymentFields.of(notice.order(), notice.sender(), shown, presenter);
+        TransferNotice.Paid paid = notice.paid();
+        RequestNote note = notice.note();
         return new EventViews.TransferStepView(
                 notice.sequence(),
                 notice.type().code(),
@@ -84,10 +88,10 @@ public final class EventPresenter {
                 notice.account(),
                 notice.network().toHex(),
                 presenter.address(notice.sender()),
-                presenter.address(coins.recipient()),
-                coins.amount().mon(),
-                coins.amount().toCoins(),
-                notice.order().fee().mon(),
+                fields.recipient(),
+                fields.coins().mon(),
+                fields.coins().toCoins(),
+                (paid == null ? notice.order().fee() : paid.fee()).mon(),
                 notice.order().memo(),
                 notice.kind(),
                 notice.idempotencyKey(),
@@ -97,6 +101,13 @@ public final class EventPresenter {
                 event.actor(),
                 event.cause(),
                 shown == null ? null : shown.operations(),
-                shown == null ? null : shown.leftOut());
+                shown == null ? null : shown.leftOut(),
+                fields.symbol(), fields.asset(),
+                fields.quantity(),
+                paid == null ? null : paid.transaction().toHex(),
+                notice.reasonCode(),
+                note.reference(),
+                note.metadataIfAny(),
+                note.traceId());
     }
 }

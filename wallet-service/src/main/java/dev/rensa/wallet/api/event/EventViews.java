@@ -7,6 +7,7 @@ import dev.rensa.wallet.api.books.EntryViews;
 import dev.rensa.wallet.transfer.Divergence;
 import dev.rensa.wallet.transfer.DivergenceNotice;
 import java.util.List;
+import java.util.Map;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
@@ -83,7 +84,14 @@ public final class EventViews {
             String actor,
             String cause,
             @Nullable List<AssetViews.WalletOperationView> operations,
-            @Nullable List<AssetViews.WalletOperationView> leftOut)
+            @Nullable List<AssetViews.WalletOperationView> leftOut,
+            @Nullable String symbol, @Nullable String asset,
+            @Nullable String quantity,
+            @Nullable String transactionId,
+            @Nullable String reasonCode,
+            @Nullable String reference,
+            @Nullable Map<String, String> metadata,
+            @Nullable String traceId)
             implements WalletEvent {}
 
     /** An entry that has become final, or that the ledger has lost. */

@@ -35,7 +35,15 @@ final class ApprovalBodies {
     /** Returns a request in the form that an approval stores. */
     String ofCoins(PaymentBodies.NewTransfer body) {
         try {
-            return json.writeValueAsString(body);
+            return json.writeValueAsString(PaymentBodies.NewTransfer.released(
+                    body.recipient(),
+                    body.amount(),
+                    body.coins(),
+                    body.fee(),
+                    body.urgency(),
+                    body.memo(),
+                    body.validUntil(),
+                    body.account()));
         } catch (JsonProcessingException e) {
             throw new IllegalStateException("could not serialise the request", e);
         }
@@ -46,7 +54,7 @@ final class ApprovalBodies {
      * the sender itself, which a release without assets can read and will not pay.
      */
     String ofAssets(TransferRequest request) {
-        return ofCoins(new PaymentBodies.NewTransfer(
+        return ofCoins(PaymentBodies.NewTransfer.released(
                 new Address(
                                 nodes.requireNetwork().addressPrefix(),
                                 request.from().key())
@@ -57,8 +65,6 @@ final class ApprovalBodies {
                 null,
                 request.order().memo(),
                 null,
-                IntNode.valueOf(request.from().index()),
-                null,
-                null));
+                IntNode.valueOf(request.from().index())));
     }
 }

@@ -28,6 +28,7 @@ import dev.rensa.wallet.policy.Approval;
 import jakarta.inject.Singleton;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -85,6 +86,41 @@ final class AssetRequestReader {
                 RequestReader.optionalInteger(body.validUntilMillis(), "validUntilMillis"));
     }
 
+    /** Reads a payment of an asset. It has the hash of the same payment as a single operation. */
+    PreparedTransfer transfer(
+            Wallet wallet, String asset, PaymentBodies.NewTransfer body, @Nullable String key, String actor) {
+        Account from = WalletLookup.payingAccount(wallet, RequestReader.index(body.account()));
+        return preparer.transfer(from, draft(asset, body), key, actor);
+    }
+
+    String hash(String asset, PaymentBodies.NewTransfer body) {
+        return RequestHashes.of(RequestReader.index(body.account()), draft(asset, body));
+    }
+
+    private AssetDraft draft(String asset, PaymentBodies.NewTransfer body) {
+        if (RequestReader.isGiven(body.coins()) || RequestReader.isGiven(body.validUntil()) || body.urgency() != null) {
+            throw ProblemException.malformed(
+                    "`coins`, `urgency` and `validUntil` are only for the coin: an asset takes `quantity`, `fee` and `validUntilMillis`");
+        }
+        requireNoLastDay(OperationKind.TRANSFER, body.lastDay());
+        lookup.requireAssets();
+        AssetDefinition definition = lookup.named(asset);
+        String memo = RequestReader.memo(body.memo());
+        Send send = new Send(
+                definition.id(),
+                RequestReader.address(body.recipient(), "recipient", prefix()),
+                Placeholders.NO_LOT,
+                OperationReader.units(body.amount(), body.quantity(), definition),
+                memo);
+        return new AssetDraft(
+                List.of(send),
+                Map.of(definition.id(), definition),
+                Map.of(),
+                memo,
+                RequestReader.optionalFee(body.fee()),
+                RequestReader.optionalInteger(body.validUntilMillis(), "validUntilMillis"));
+    }
+
     /** Reads what {@link ApprovalBodies#ofAssets} has stored. */
     PreparedTransfer approved(Wallet wallet, Approval approval, PaymentBodies.NewTransfer stored) {
         Account from = WalletLookup.payingAccount(wallet, RequestReader.index(stored.account()));
@@ -95,10 +131,10 @@ final class AssetRequestReader {
 
     /** Reads the fields of a payout that concern assets. Empty for a payout of coins. */
     Optional<PayoutTerms> terms(@Nullable String asset, @Nullable String kind, @Nullable String lastDay) {
-        if (asset == null) {
+        if (asset == null || lookup.isCoin(asset)) {
             if (kind != null || lastDay != null) {
                 throw ProblemException.malformed(
-                        "`kind` and `lastDay` belong to a payout of an asset: give `asset` too");
+                        "`kind` and `lastDay` belong to a payout of an asset other than the coin: give that `asset`");
             }
             return Optional.empty();
         }
@@ -151,6 +187,10 @@ final class AssetRequestReader {
         if (RequestReader.isGiven(line.coins()) || RequestReader.isGiven(line.fee()) || line.urgency() != null) {
             throw ProblemException.malformed(
                     "a line of an asset has `quantity` or `amount`, and neither `coins` nor a fee");
+        }
+        if (line.reference() != null || line.metadata() != null) {
+            throw ProblemException.malformed(
+                    "the lines of an asset share their transfers, so they have no `reference` and no `metadata`");
         }
     }
 

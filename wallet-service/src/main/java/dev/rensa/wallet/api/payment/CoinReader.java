@@ -13,6 +13,7 @@ import dev.rensa.wallet.payment.PayoutSubmitter.PreparedPayout;
 import dev.rensa.wallet.payment.PreparedTransfer;
 import dev.rensa.wallet.payment.RequestHashes;
 import dev.rensa.wallet.policy.Approval;
+import dev.rensa.wallet.transfer.RequestNote;
 import jakarta.inject.Singleton;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,28 +42,32 @@ final class CoinReader {
 
     String hash(int index, List<PayoutReader.Line> lines) {
         List<CoinDraft> drafts = new ArrayList<>();
+        List<RequestNote> notes = new ArrayList<>();
         String prefix = prefix();
-        PayoutReader.readEach(lines, line -> drafts.add(draft(line, prefix)));
-        return RequestHashes.ofCoinPayout(index, drafts);
+        PayoutReader.readEach(lines, line -> {
+            drafts.add(draft(line, prefix));
+            notes.add(NoteReader.read(line));
+        });
+        return RequestHashes.ofCoinPayout(index, drafts, notes);
     }
 
     /** Reads the request that an approval has stored. */
     PreparedTransfer approved(Wallet wallet, Approval approval, PaymentBodies.NewTransfer stored) {
         Account from = WalletLookup.payingAccount(wallet, RequestReader.index(stored.account()));
-        return preparer.approved(from, draft(stored, prefix()), approval);
+        CoinDraft draft = draft(stored, prefix());
+        return preparer.approved(from, draft.until(approval.coinsValidUntilMillis()), approval);
     }
 
     PreparedPayout payout(Wallet wallet, int index, List<PayoutReader.Line> lines, String key, String actor) {
         CoinPreparer.PayoutLines payout = preparer.payout(WalletLookup.payingAccount(wallet, index));
         String prefix = prefix();
-        PayoutReader.readEach(lines, line -> payout.add(draft(line, prefix)));
+        PayoutReader.readEach(lines, line -> payout.add(draft(line, prefix), NoteReader.read(line)));
         return payout.prepare(key, actor);
     }
 
     static CoinDraft draft(PaymentBodies.NewTransfer body, String prefix) {
         if (RequestReader.isGiven(body.quantity())) {
-            throw ProblemException.malformed(
-                    "`quantity` is for assets: give `amount` or `coins`, or name the `asset` of a payout");
+            throw ProblemException.malformed("`quantity` needs an `asset`: give the symbol of the coin or of an asset");
         }
         if (body.lastDay() != null) {
             throw ProblemException.malformed("coins have no `lastDay`; it belongs to a line that issues an asset");
@@ -70,6 +75,9 @@ final class CoinReader {
         String memo = RequestReader.memo(body.memo());
         if (RequestReader.isGiven(body.fee()) && body.urgency() != null) {
             throw ProblemException.malformed("give either `fee` or `urgency`, not both");
+        }
+        if (RequestReader.isGiven(body.validUntil()) && RequestReader.isGiven(body.validUntilMillis())) {
+            throw ProblemException.malformed("give either `validUntilMillis` or `validUntil`, not both");
         }
         Amount fee = RequestReader.optionalFee(body.fee());
         Amount amount = RequestReader.amount(body.amount(), body.coins());
@@ -79,7 +87,8 @@ final class CoinReader {
                 memo,
                 fee,
                 body.urgency(),
-                RequestReader.optionalInteger(body.validUntil(), "validUntil"));
+                RequestReader.optionalInteger(body.validUntil(), "validUntil"),
+                RequestReader.optionalInteger(body.validUntilMillis(), "validUntilMillis"));
     }
 
     /** The fee of a replacement, in mon. */

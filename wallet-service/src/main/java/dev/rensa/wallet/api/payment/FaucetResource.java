@@ -8,6 +8,7 @@ import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.money.Amount;
 import dev.rensa.wallet.api.caller.Caller;
 import dev.rensa.wallet.api.common.RequestReader;
+import dev.rensa.wallet.api.common.RequestTrace;
 import dev.rensa.wallet.api.common.WalletInputs;
 import dev.rensa.wallet.api.common.WalletInputs.RequestKey;
 import dev.rensa.wallet.api.load.Admitted;
@@ -16,6 +17,7 @@ import dev.rensa.wallet.key.Wallet;
 import dev.rensa.wallet.node.Nodes;
 import dev.rensa.wallet.payment.Faucet;
 import dev.rensa.wallet.payment.TransferSubmitter;
+import dev.rensa.wallet.transfer.RequestNote;
 import dev.rensa.wallet.transfer.recovery.RecoveryNeeds;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.annotation.security.RolesAllowed;
@@ -42,6 +44,7 @@ import org.jspecify.annotations.Nullable;
 @Watched
 public class FaucetResource {
 
+    private final RequestTrace trace;
     private final Faucet faucet;
     private final Nodes nodes;
     private final CoinReader reader;
@@ -50,12 +53,14 @@ public class FaucetResource {
     private final KeyedPayments keyed;
 
     FaucetResource(
+            RequestTrace trace,
             Nodes nodes,
             CoinReader reader,
             Faucet faucet,
             PaymentResponses responses,
             Caller caller,
             KeyedPayments keyed) {
+        this.trace = trace;
         this.nodes = nodes;
         this.reader = reader;
         this.faucet = faucet;
@@ -89,8 +94,12 @@ public class FaucetResource {
         return responses.of(keyed.transfer(wallet, 0, key, () -> reader.hash(drip), () -> {
             PublicKey recipient = RequestReader.address(body.address(), "address", prefix);
             Amount amount = RequestReader.amount(body.amount(), body.coins());
-            return new TransferSubmitter.Result.Accepted(
-                    faucet.send(client, recipient, amount, key, () -> reader.transfer(wallet, drip, key, client)));
+            return new TransferSubmitter.Result.Accepted(faucet.send(
+                    client,
+                    recipient,
+                    amount,
+                    key,
+                    () -> reader.transfer(wallet, drip, key, client).noted(RequestNote.NONE.tracedBy(trace.id()))));
         }));
     }
 }

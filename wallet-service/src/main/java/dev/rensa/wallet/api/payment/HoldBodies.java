@@ -4,11 +4,13 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
 import dev.rensa.protocol.transaction.HoldTerms;
 import dev.rensa.service.http.NullRefusal;
+import dev.rensa.wallet.api.common.NotedBody;
 import dev.rensa.wallet.api.common.WalletInputs;
+import java.util.Map;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
-/** Request bodies for holds. Coins have {@code amount} or {@code coins}, and assets {@code amount} or {@code quantity}. */
+/** Request bodies for holds. An amount is {@code asset} with {@code quantity} or {@code amount}, or {@code coins}. */
 public final class HoldBodies {
 
     private HoldBodies() {}
@@ -53,7 +55,11 @@ public final class HoldBodies {
             JsonNode account,
 
             @Schema(implementation = Long.class, minimum = "0", maximum = WalletInputs.MOST_FEE) @Nullable
-            JsonNode fee) {}
+            JsonNode fee,
+
+            @Nullable String reference,
+            @Nullable Map<String, @Nullable String> metadata)
+            implements NotedBody {}
 
     /** What the payee must pay for all that is held. */
     public record NewPrice(
@@ -90,7 +96,11 @@ public final class HoldBodies {
             JsonNode account,
 
             @Schema(implementation = Long.class, minimum = "0", maximum = WalletInputs.MOST_FEE) @Nullable
-            JsonNode fee) {}
+            JsonNode fee,
+
+            @Nullable String reference,
+            @Nullable Map<String, @Nullable String> metadata)
+            implements NotedBody {}
 
     /** Who accepts or releases a hold. */
     public record NewAnswer(
@@ -98,5 +108,9 @@ public final class HoldBodies {
             JsonNode account,
 
             @Schema(implementation = Long.class, minimum = "0", maximum = WalletInputs.MOST_FEE) @Nullable
-            JsonNode fee) {}
+            JsonNode fee,
+
+            @Nullable String reference,
+            @Nullable Map<String, @Nullable String> metadata)
+            implements NotedBody {}
 }

@@ -67,8 +67,9 @@ final class HoldReader {
                     WalletProblem.HOLD_HAS_PRICE,
                     "the hold has a price: to pay it and take everything, accept the offer");
         }
-        AssetId expected =
-                body.asset() == null ? AssetId.ZERO : lookup.named(body.asset()).id();
+        AssetId expected = body.asset() == null || lookup.isCoin(body.asset())
+                ? AssetId.ZERO
+                : lookup.named(body.asset()).id();
         if ((body.asset() != null || size.isGiven()) && !expected.equals(held.asset())) {
             throw new ProblemException(
                     WalletProblem.OTHER_ASSET,
@@ -77,7 +78,7 @@ final class HoldReader {
                             : "the hold has no " + body.asset());
         }
         AssetDefinition asset = held.isCoins() ? null : assets.definition(held.asset());
-        long amount = size.isGiven() ? size.of(asset) : held.amount();
+        long amount = size.isGiven() ? size.of(asset, body.asset() != null) : held.amount();
         if (amount > held.amount()) {
             throw new ProblemException(
                     RejectionReason.MORE_THAN_HELD,
@@ -101,7 +102,7 @@ final class HoldReader {
     }
 
     private Leg price(HoldBodies.NewPrice body) {
-        if (body.asset() != null && body.lastDay() == null) {
+        if (body.asset() != null && !lookup.isCoin(body.asset()) && body.lastDay() == null) {
             throw ProblemException.malformed(
                     "a price in an asset needs `lastDay`: the expiry date of the points that you want, or \"never\"");
         }
@@ -109,17 +110,17 @@ final class HoldReader {
     }
 
     private Leg leg(@Nullable String asset, Size size, @Nullable String lastDay) {
-        if (asset == null) {
+        if (asset == null || lookup.isCoin(asset)) {
             if (lastDay != null) {
-                throw ProblemException.malformed("coins have no `lastDay`: give `asset` too");
+                throw ProblemException.malformed("coins have no `lastDay`: it belongs to another `asset`");
             }
-            return Leg.ofCoins(size.of(null));
+            return Leg.ofCoins(size.of(null, asset != null));
         }
         AssetDefinition definition = lookup.named(asset);
         return new Leg(
                 definition.id(),
                 lastDay == null ? Placeholders.ANY_LOT : OperationReader.lastDay(lastDay),
-                size.of(definition));
+                size.of(definition, true));
     }
 
     private static long deadline(HoldBodies.NewHold body) {
@@ -163,12 +164,16 @@ final class HoldReader {
             return RequestReader.isGiven(amount) || RequestReader.isGiven(coins) || RequestReader.isGiven(quantity);
         }
 
-        /** The mon, or with an asset its units. */
-        long of(@Nullable AssetDefinition asset) {
+        /** The mon, or with an asset its units. A {@code quantity} is coins only if the request names the coin. */
+        long of(@Nullable AssetDefinition asset, boolean isNamed) {
+            if (asset == null && isNamed) {
+                return RequestReader.amount(amount, RequestReader.asCoins(quantity, coins))
+                        .mon();
+            }
             if (RequestReader.isGiven(asset == null ? quantity : coins)) {
                 throw ProblemException.malformed(
                         asset == null
-                                ? "`quantity` belongs to an asset: give `coins` or `amount` for coins"
+                                ? "`quantity` needs an `asset`: give the symbol of the coin or of an asset"
                                 : "`coins` is no amount of " + asset.symbol() + ": give `quantity` or `amount`");
             }
             return asset == null

@@ -10,6 +10,7 @@ import dev.rensa.protocol.crypto.Hash;
 import dev.rensa.protocol.transaction.HoldOperation;
 import dev.rensa.protocol.transaction.HoldTerms;
 import dev.rensa.wallet.api.caller.Caller;
+import dev.rensa.wallet.api.common.NotedBody;
 import dev.rensa.wallet.api.common.RequestReader;
 import dev.rensa.wallet.api.common.WalletInputs;
 import dev.rensa.wallet.api.common.WalletLookup;
@@ -18,8 +19,6 @@ import dev.rensa.wallet.api.load.Watched;
 import dev.rensa.wallet.key.Account;
 import dev.rensa.wallet.key.Wallet;
 import dev.rensa.wallet.payment.HoldOrders;
-import dev.rensa.wallet.payment.PreparedTransfer;
-import dev.rensa.wallet.payment.TransferSubmitter;
 import dev.rensa.wallet.problem.WalletProblem;
 import dev.rensa.wallet.transfer.recovery.RecoveryNeeds;
 import io.smallrye.common.annotation.RunOnVirtualThread;
@@ -51,32 +50,26 @@ import org.jspecify.annotations.Nullable;
 @Watched
 public class HoldResource {
 
-    private final TransferSubmitter transfers;
     private final HoldOrders orders;
     private final HoldReader reader;
     private final WalletLookup lookup;
-    private final ApprovalBodies approvalBodies;
     private final PaymentResponses responses;
     private final Caller caller;
-    private final KeyedPayments keyed;
+    private final TransferRequests requests;
 
     HoldResource(
-            TransferSubmitter transfers,
             HoldOrders orders,
             HoldReader reader,
             WalletLookup lookup,
-            ApprovalBodies approvalBodies,
             PaymentResponses responses,
             Caller caller,
-            KeyedPayments keyed) {
-        this.transfers = transfers;
+            TransferRequests requests) {
         this.orders = orders;
         this.reader = reader;
         this.lookup = lookup;
-        this.approvalBodies = approvalBodies;
         this.responses = responses;
         this.caller = caller;
-        this.keyed = keyed;
+        this.requests = requests;
     }
 
     @POST
@@ -112,7 +105,7 @@ public class HoldResource {
             @PathParam("id") String id,
             @HeaderParam(WalletInputs.IDEMPOTENCY_KEY) @WalletInputs.RequestKey @Nullable String key,
             @NotNull HoldBodies.NewHold body) {
-        return submit(id, body.account(), body.fee(), key, from -> reader.place(from.key(), body));
+        return submit(id, body.account(), body.fee(), body, key, from -> reader.place(from.key(), body));
     }
 
     @POST
@@ -150,6 +143,7 @@ public class HoldResource {
                 id,
                 body.account(),
                 body.fee(),
+                body,
                 key,
                 from -> reader.take(orders.termsFor(from, Hash.fromHex(holdId), key), body));
     }
@@ -184,7 +178,7 @@ public class HoldResource {
             @PathParam("holdId") @NodeParameters.HoldId String holdId,
             @HeaderParam(WalletInputs.IDEMPOTENCY_KEY) @WalletInputs.RequestKey @Nullable String key,
             @NotNull HoldBodies.NewAnswer body) {
-        return submit(id, body.account(), body.fee(), key, from -> {
+        return submit(id, body.account(), body.fee(), body, key, from -> {
             HoldTerms terms = orders.termsFor(from, Hash.fromHex(holdId), key);
             return new HoldOperation.Take(terms, terms.held().amount());
         });
@@ -222,6 +216,7 @@ public class HoldResource {
                 id,
                 body.account(),
                 body.fee(),
+                body,
                 key,
                 from -> new HoldOperation.Release(orders.termsFor(from, Hash.fromHex(holdId), key)));
     }
@@ -230,6 +225,7 @@ public class HoldResource {
             String id,
             @Nullable JsonNode account,
             @Nullable JsonNode fee,
+            NotedBody body,
             @Nullable String key,
             Function<Account, HoldOperation> read) {
         int index = RequestReader.index(account);
@@ -238,14 +234,12 @@ public class HoldResource {
             Account from = WalletLookup.account(wallet, index);
             return orders.hash(from, read.apply(from), RequestReader.optionalFee(fee));
         };
-        return responses.of(keyed.transfer(wallet, index, key, hash, () -> {
+        return responses.of(requests.operate(wallet, index, key, body, hash, () -> {
             Account from = WalletLookup.payingAccount(wallet, index);
             orders.requireRules();
             HoldOperation operation = read.apply(from);
             HoldReader.requireTwoAssets(operation);
-            PreparedTransfer transfer =
-                    orders.prepare(from, operation, RequestReader.optionalFee(fee), key, caller.actor());
-            return transfers.submit(transfer, () -> approvalBodies.ofAssets(transfer.request()));
+            return orders.prepare(from, operation, RequestReader.optionalFee(fee), key, caller.actor());
         }));
     }
 }

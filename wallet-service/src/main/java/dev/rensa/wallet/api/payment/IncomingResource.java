@@ -175,7 +175,8 @@ public class IncomingResource {
                 0,
                 Amount.ZERO.toCoins(),
                 ShopMark.plainMemo(operations.getFirst()),
-                new OperationPresenter(presenter.prefix(), key(transaction.sender()), account.key())
+                new OperationPresenter(
+                                presenter.prefix(), presenter.coinName(), key(transaction.sender()), account.key())
                         .show(operations, assets::definition));
     }
 

@@ -14,8 +14,6 @@ import dev.rensa.wallet.api.common.WalletLookup;
 import dev.rensa.wallet.api.load.Admitted;
 import dev.rensa.wallet.api.load.Watched;
 import dev.rensa.wallet.key.Wallet;
-import dev.rensa.wallet.payment.PreparedTransfer;
-import dev.rensa.wallet.payment.TransferSubmitter;
 import dev.rensa.wallet.problem.WalletProblem;
 import dev.rensa.wallet.transfer.recovery.RecoveryNeeds;
 import io.smallrye.common.annotation.RunOnVirtualThread;
@@ -45,29 +43,23 @@ import org.jspecify.annotations.Nullable;
 @Watched
 public class OperationResource {
 
-    private final TransferSubmitter transfers;
     private final WalletLookup lookup;
     private final AssetRequestReader reader;
-    private final ApprovalBodies approvalBodies;
     private final PaymentResponses responses;
     private final Caller caller;
-    private final KeyedPayments keyed;
+    private final TransferRequests requests;
 
     OperationResource(
-            TransferSubmitter transfers,
             WalletLookup lookup,
             AssetRequestReader reader,
-            ApprovalBodies approvalBodies,
             PaymentResponses responses,
             Caller caller,
-            KeyedPayments keyed) {
-        this.transfers = transfers;
+            TransferRequests requests) {
         this.lookup = lookup;
         this.reader = reader;
-        this.approvalBodies = approvalBodies;
         this.responses = responses;
         this.caller = caller;
-        this.keyed = keyed;
+        this.requests = requests;
     }
 
     @POST
@@ -75,9 +67,9 @@ public class OperationResource {
     @Consumes(MediaType.APPLICATION_JSON)
     @Operation(
             summary = "Accepts operations on assets, which succeed together or not at all",
-            description =
-                    "The wallet spends the lots that expire first. The result is a transfer of the kind `assets`. "
-                            + "A problem names the position of its operation in `operation`.")
+            description = "It serves issuers, and several operations at once. A single payment needs only /transfers. "
+                    + "The wallet spends the lots that expire first. The result is a transfer of the kind `assets`. "
+                    + "A problem names the position of its operation in `operation`.")
     @APIResponse(
             responseCode = "202",
             description = "The accepted transfer. If the policy requires approval, the approval with `state` "
@@ -104,10 +96,13 @@ public class OperationResource {
         int account = RequestReader.index(body.account());
         Wallet wallet = lookup.payer(id, account);
         requireNoAppointmentByLimitedKey(body);
-        return responses.of(keyed.transfer(wallet, account, key, () -> reader.hash(wallet, body), () -> {
-            PreparedTransfer transfer = reader.operations(wallet, body, key, caller.actor());
-            return transfers.submit(transfer, () -> approvalBodies.ofAssets(transfer.request()));
-        }));
+        return responses.of(requests.operate(
+                wallet,
+                account,
+                key,
+                body,
+                () -> reader.hash(wallet, body),
+                () -> reader.operations(wallet, body, key, caller.actor())));
     }
 
     /** A guardian outlasts the key that appointed it, and no administrator can remove it. */

@@ -1,8 +1,10 @@
 package dev.rensa.wallet.api.payment;
 
+import dev.rensa.protocol.api.TextFormats;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.Hash;
 import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.protocol.crypto.TransactionId;
 import dev.rensa.service.books.BookPeriod;
 import dev.rensa.service.http.ProblemException;
 import dev.rensa.wallet.api.common.AssetLookup;
@@ -11,6 +13,7 @@ import dev.rensa.wallet.api.common.WalletInputs;
 import dev.rensa.wallet.listing.BoundedPage;
 import dev.rensa.wallet.listing.PaymentFilter;
 import dev.rensa.wallet.listing.PaymentLists;
+import dev.rensa.wallet.listing.TransferIndex;
 import dev.rensa.wallet.node.Network;
 import dev.rensa.wallet.node.Nodes;
 import dev.rensa.wallet.problem.WalletProblem;
@@ -32,6 +35,7 @@ import org.jspecify.annotations.Nullable;
 @Singleton
 public final class PaymentPages {
 
+    private final TransferIndex index;
     private final RecoveryPhase phase;
     private final PaymentLists lists;
     private final AssetLookup assets;
@@ -43,6 +47,7 @@ public final class PaymentPages {
     private final ReceivedStore searches;
 
     PaymentPages(
+            TransferIndex index,
             PaymentLists lists,
             AssetLookup assets,
             Nodes nodes,
@@ -52,6 +57,7 @@ public final class PaymentPages {
             KeyLookup keys,
             ReceivedStore searches,
             RecoveryPhase phase) {
+        this.index = index;
         this.phase = phase;
         this.searches = searches;
         this.times = times;
@@ -63,14 +69,12 @@ public final class PaymentPages {
         this.received = received;
     }
 
-    public PaymentViews.TransferPage transfers(
-            List<String> wallets,
-            ListQuery query,
-            @Nullable String idempotencyKey,
-            boolean withPayouts,
-            @Nullable String time) {
-        BlockTimes.Span span = "block".equals(time) ? times.span(query.period()) : null;
-        PaymentFilter filter = filter(wallets, query, span == null ? query.period() : span.accepted());
+    PaymentViews.TransferPage transfers(List<String> wallets, ListQuery common, TransferQuery own) {
+        ListQuery query = own.reference() == null && own.search() == null ? common : common.orAllAssets();
+        BlockTimes.Span span = "block".equals(own.time()) ? times.span(query.period()) : null;
+        PaymentFilter filter = filter(wallets, query, span == null ? query.period() : span.accepted())
+                .with(own.reference(), own.search() == null ? null : search(own.search()));
+        String key = own.idempotencyKey() == null ? own.search() : own.idempotencyKey();
         TransferId before =
                 Optional.ofNullable(query.before()).map(TransferId::new).orElse(null);
         PaymentLists.Heights delayed = span == null ? null : times.heights(query.period());
@@ -79,18 +83,15 @@ public final class PaymentPages {
                 transfer -> transfer.paidOperations().size(),
                 (previous, limit) -> lists.transfers(
                         filter,
-                        idempotencyKey,
-                        withPayouts,
+                        own.idempotencyKey(),
+                        own.withPayouts(),
                         previous == null ? before : previous.id(),
                         delayed,
                         limit));
-        Found found = idempotencyKey == null
-                ? new Found(read.get(), List.of())
-                : withKey(filter, idempotencyKey, before == null, read);
+        Found found = key == null ? new Found(read.get(), List.of()) : withKey(filter, key, before == null, read);
         List<Transfer> page = found.transfers().entries();
         // The ledger does not show the key of a payment that the database has lost.
-        boolean mayBePaid =
-                idempotencyKey != null && before == null && page.isEmpty() && lists.lacksTransfers(filter.network());
+        boolean mayBePaid = key != null && before == null && page.isEmpty() && lists.lacksTransfers(filter.network());
         Map<TransferId, Long> blockTimes = times.of(page);
         return new PaymentViews.TransferPage(
                 page.stream()
@@ -104,6 +105,16 @@ public final class PaymentPages {
                 found.transfers().last().map(last -> last.id().value()).orElse(null),
                 found.requests().isEmpty() ? null : found.requests(),
                 mayBePaid ? true : null);
+    }
+
+    private PaymentFilter.Search search(String text) {
+        List<TransactionId> ids = text.matches(TextFormats.HASH) ? List.of(TransactionId.fromHex(text)) : List.of();
+        return new PaymentFilter.Search(
+                text,
+                index.byTransactions(nodes.requireNetwork().hash(), ids).values().stream()
+                        .map(TransferIndex.Signed::transfer)
+                        .findFirst()
+                        .orElse(null));
     }
 
     private record Found(BoundedPage<Transfer> transfers, List<PaymentViews.KeyedRequestView> requests) {}

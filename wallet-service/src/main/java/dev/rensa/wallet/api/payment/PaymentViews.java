@@ -48,7 +48,12 @@ public final class PaymentViews {
             @Nullable Long expiresAtMillis,
             @Nullable List<AssetViews.WalletOperationView> operations,
             @Nullable List<AssetViews.WalletOperationView> leftOut,
-            @Nullable Long blockAtMillis) {}
+            @Nullable Long blockAtMillis,
+            @Nullable String symbol, @Nullable String asset,
+            @Nullable String quantity,
+            @Nullable String reference,
+            @Nullable Map<String, String> metadata,
+            @Nullable String traceId) {}
 
     /** A payout. */
     @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -119,7 +124,13 @@ public final class PaymentViews {
             @Nullable String kind,
             @Nullable List<AssetViews.WalletOperationView> operations,
             @Nullable Long validUntilMillis,
-            @Nullable String idempotencyKey) {}
+            @Nullable String idempotencyKey,
+            String recipient,
+            @Nullable String symbol, @Nullable String asset,
+            @Nullable String quantity,
+            @Nullable String reference,
+            @Nullable Map<String, String> metadata,
+            @Nullable String traceId) {}
 
     /** Approvals, newest first. */
     @JsonInclude(JsonInclude.Include.NON_NULL)

@@ -73,13 +73,15 @@ public final class PayoutPresenter {
                 .map(line -> presenter.view(transfer, outcome(transfer, line, leftOut.contains(line)), null, null));
     }
 
-    private static TransferPresenter.Outcome outcome(
+    private TransferPresenter.Outcome outcome(
             Transfer transfer, AssetViews.WalletOperationView line, boolean isLeftOut) {
-        boolean hasReason = line.reasonCode() != null;
+        Transfer.Reason reason = line.reasonCode() == null
+                ? presenter.reason(transfer)
+                : new Transfer.Reason(line.reasonCode(), line.reason());
         return new TransferPresenter.Outcome(
                 isLeftOut && transfer.minedIn() != null ? TransferState.FAILED : transfer.state(),
-                hasReason ? line.reasonCode() : transfer.reasonCode(),
-                hasReason ? line.reason() : transfer.reason(),
+                reason == null ? null : reason.code(),
+                reason == null ? null : reason.detail(),
                 line.memo(),
                 new OperationPresenter.Shown(List.of(line), null));
     }

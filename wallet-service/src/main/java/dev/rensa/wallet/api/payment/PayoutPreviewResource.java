@@ -68,10 +68,10 @@ public class PayoutPreviewResource {
         lookup.wallet(id);
         String wish = PreferHeader.value(request, "preview").orElse("");
         Sender sender = wish.equals("page") ? Sender.PAGE : Sender.COMMAND;
-        TableForm form = asset == null
+        TableForm form = asset == null || assets.isCoin(asset)
                 ? TableForm.ofCoins(nodes.requireNetwork().coinSymbol(), sender)
                 : TableForm.ofAsset(assets.definition(asset), sender);
-        if (asset != null && wish.equals("customers")) {
+        if (form.kind() != TableKind.COINS && wish.equals("customers")) {
             Map<String, List<String>> chosen = new HashMap<>();
             choose(chosen, Columns.RECIPIENT, customerColumn);
             choose(chosen, Columns.COINS, balanceColumn);

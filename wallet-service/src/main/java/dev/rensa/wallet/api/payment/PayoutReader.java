@@ -59,6 +59,15 @@ public final class PayoutReader {
             return new Line(transfer, 0, null);
         }
 
+        /** A line of a payout that names the coin as its asset. */
+        static Line ofCoin(PaymentBodies.NewTransfer transfer) {
+            try {
+                return of(transfer.ofCoin());
+            } catch (ProblemException e) {
+                return wrong(0, Kind.OTHER.fault(String.valueOf(e.getMessage())));
+            }
+        }
+
         private static Line wrong(long textLine, TableFault problem) {
             return new Line(PaymentBodies.NewTransfer.of(null, null, null), textLine, problem);
         }

@@ -10,6 +10,7 @@ import dev.rensa.service.http.ProblemException;
 import dev.rensa.wallet.api.caller.Caller;
 import dev.rensa.wallet.api.common.AssetLookup;
 import dev.rensa.wallet.api.common.RequestReader;
+import dev.rensa.wallet.api.common.RequestTrace;
 import dev.rensa.wallet.api.common.WalletInputs;
 import dev.rensa.wallet.api.common.WalletInputs.AccountIndex;
 import dev.rensa.wallet.api.common.WalletInputs.IdCursor;
@@ -90,6 +91,7 @@ public class PayoutResource {
             pattern = WalletInputs.LAST_DAY)
     @interface IssueLastDay {}
 
+    private final RequestTrace trace;
     private final RecoveryPhase phase;
     private final PayoutSubmitter payouts;
     private final WalletLookup lookup;
@@ -103,6 +105,7 @@ public class PayoutResource {
     private final KeyedPayments keyed;
 
     PayoutResource(
+            RequestTrace trace,
             PayoutSubmitter payouts,
             WalletLookup lookup,
             CoinReader reader,
@@ -114,6 +117,7 @@ public class PayoutResource {
             Caller caller,
             KeyedPayments keyed,
             RecoveryPhase phase) {
+        this.trace = trace;
         this.phase = phase;
         this.payouts = payouts;
         this.lookup = lookup;
@@ -162,23 +166,25 @@ public class PayoutResource {
         if (lines.stream()
                 .anyMatch(line -> line == null
                         || RequestReader.isGiven(line.account())
+                        || line.asset() != null
+                        || RequestReader.isGiven(line.validUntilMillis())
                         || RequestReader.isGiven(line.validUntil()))) {
             throw ProblemException.malformed(
-                    "each line must be an object with recipient, amount or coins, and optionally memo, fee "
-                            + "or urgency");
+                    "each line must be an object with `recipient` and an amount. `asset` and `account` belong to the whole"
+                            + " payout, which has the default deadline");
         }
         Integer payer = either(
                 "account", account, RequestReader.isGiven(body.account()) ? RequestReader.index(body.account()) : null);
-        return accept(
-                lookup.wallet(id),
-                key,
-                Objects.requireNonNullElse(payer, 0),
-                () -> new Content(
-                        assets.terms(
-                                either("asset", asset, body.asset()),
-                                either("kind", kind, body.kind()),
-                                either("lastDay", lastDay, body.lastDay())),
-                        lines.stream().map(PayoutReader.Line::of).toList()));
+        return accept(lookup.wallet(id), key, Objects.requireNonNullElse(payer, 0), () -> {
+            String named = either("asset", asset, body.asset());
+            Optional<AssetRequestReader.PayoutTerms> terms =
+                    assets.terms(named, either("kind", kind, body.kind()), either("lastDay", lastDay, body.lastDay()));
+            return new Content(
+                    terms,
+                    lines.stream()
+                            .map(named != null && terms.isEmpty() ? PayoutReader.Line::ofCoin : PayoutReader.Line::of)
+                            .toList());
+        });
     }
 
     private static <T> @Nullable T either(String name, @Nullable T inQuery, @Nullable T inBody) {
@@ -305,7 +311,8 @@ public class PayoutResource {
                 .map(it -> assets.payout(wallet, account, it, lines, key, caller.actor()))
                 .orElseGet(() -> reader.payout(wallet, account, lines, key, caller.actor()));
         try {
-            return payouts.submit(prepared);
+            return payouts.submit(
+                    new PayoutSubmitter.PreparedPayout(prepared.request().tracedBy(trace.id()), prepared.sender()));
         } catch (ProblemException e) {
             throw PayoutReader.placed(e.problem(), lines).orElse(e);
         } catch (TransferRefusedException e) {

@@ -66,7 +66,7 @@ public final class ReceivedPresenter {
         PublicKey sender = payment.sender();
         return assets == null || sender == null
                 ? null
-                : new OperationPresenter(presenter.prefix(), sender, payment.recipient())
+                : new OperationPresenter(presenter.prefix(), presenter.coinName(), sender, payment.recipient())
                         .show(assets.operations(), assets::definition);
     }
 

@@ -3,6 +3,7 @@ package dev.rensa.wallet.api.payment;
 import dev.rensa.wallet.api.asset.OperationPresenter;
 import dev.rensa.wallet.api.common.Presenter;
 import dev.rensa.wallet.transfer.Order;
+import dev.rensa.wallet.transfer.RequestNote;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferEvent;
 import dev.rensa.wallet.transfer.TransferState;
@@ -19,8 +20,11 @@ public final class TransferPresenter {
 
     private final Presenter presenter;
 
-    public TransferPresenter(Presenter presenter) {
+    private final Delays delays;
+
+    public TransferPresenter(Presenter presenter, Delays delays) {
         this.presenter = presenter;
+        this.delays = delays;
     }
 
     /** The transfer in its current state. */
@@ -33,7 +37,7 @@ public final class TransferPresenter {
             Transfer transfer, @Nullable List<TransferEvent> history, @Nullable Long blockAtMillis) {
         return view(
                 transfer,
-                outcome(transfer),
+                outcome(transfer, reason(transfer)),
                 history == null
                         ? null
                         : history.stream().map(TransferPresenter::event).toList(),
@@ -42,15 +46,26 @@ public final class TransferPresenter {
 
     /** The transfer as it was accepted. A repeated request always gets this response. */
     public PaymentViews.TransferView accepted(Transfer transfer) {
-        return transfer(transfer.asRequested(), null);
+        Transfer requested = transfer.asRequested();
+        return view(requested, outcome(requested, null), null, null);
     }
 
-    private Outcome outcome(Transfer transfer) {
-        boolean isMissing = !transfer.isOfFormerChain() && presenter.isMissing(transfer.height());
+    /** Why a transfer waits now, or has ended. */
+    Transfer.@Nullable Reason reason(Transfer transfer) {
+        if (!transfer.isOfFormerChain() && presenter.isMissing(transfer.height())) {
+            return new Transfer.Reason(Transfer.RECONCILING, MISSING);
+        }
+        Transfer.Reason own = transfer.status().reason();
+        return own == null && transfer.state().isOpen() && transfer.minedIn() == null
+                ? delays.of(transfer).orElse(null)
+                : own;
+    }
+
+    private Outcome outcome(Transfer transfer, Transfer.@Nullable Reason reason) {
         return new Outcome(
                 transfer.state(),
-                isMissing ? Transfer.RECONCILING : transfer.reasonCode(),
-                isMissing ? MISSING : transfer.reason(),
+                reason == null ? null : reason.code(),
+                reason == null ? null : reason.detail(),
                 transfer.order().memo(),
                 operations(transfer));
     }
@@ -65,7 +80,8 @@ public final class TransferPresenter {
 
     OperationPresenter.@Nullable Shown operations(Transfer transfer) {
         return transfer.order() instanceof Order.Assets assets
-                ? new OperationPresenter(presenter.prefix(), transfer.sender(), transfer.sender())
+                ? new OperationPresenter(
+                                presenter.prefix(), presenter.coinName(), transfer.sender(), transfer.sender())
                         .show(
                                 assets.operations(),
                                 transfer.paidOperations(),
@@ -79,23 +95,28 @@ public final class TransferPresenter {
             @Nullable List<PaymentViews.EventView> history,
             @Nullable Long blockAtMillis) {
         OperationPresenter.Shown shown = outcome.shown();
-        CoinFields coins = CoinFields.of(transfer.order(), transfer.sender());
+        PaymentFields fields = PaymentFields.of(transfer.order(), transfer.sender(), shown, presenter);
+        RequestNote note = transfer.request().note();
+        Long expiresAtMillis =
+                transfer.order() instanceof Order.Coins coins && coins.expiresAtMillis() != Order.Coins.NO_EXPIRY
+                        ? coins.expiresAtMillis()
+                        : null;
         return new PaymentViews.TransferView(
                 transfer.id().value(),
                 transfer.wallet().value(),
                 transfer.payer().account(),
                 transfer.network().toHex(),
                 presenter.address(transfer.sender()),
-                presenter.address(coins.recipient()),
-                coins.amount().mon(),
-                coins.amount().toCoins(),
+                fields.recipient(),
+                fields.coins().mon(),
+                fields.coins().toCoins(),
                 transfer.order().fee().mon(),
                 transfer.transaction() == null
                         ? null
                         : transfer.transaction().fee().mon(),
                 transfer.isBeingCancelled(),
                 outcome.memo(),
-                coins.validUntil(),
+                transfer.order() instanceof Order.Coins coins ? coins.validUntil() : 0,
                 transfer.request().kind(),
                 outcome.state().code(),
                 transfer.isOfFormerChain(),
@@ -113,12 +134,17 @@ public final class TransferPresenter {
                 transfer.status().updatedAtMillis(),
                 history,
                 transfer.order() instanceof Order.Assets assets
-                        ? assets.operations().validUntilMillis()
-                        : null,
-                coins.expiresAtMillis(),
+                        ? Long.valueOf(assets.operations().validUntilMillis())
+                        : expiresAtMillis,
+                expiresAtMillis,
                 shown == null ? null : shown.operations(),
                 shown == null ? null : shown.leftOut(),
-                blockAtMillis);
+                blockAtMillis,
+                fields.symbol(), fields.asset(),
+                fields.quantity(),
+                note.reference(),
+                note.metadataIfAny(),
+                note.traceId());
     }
 
     private static PaymentViews.EventView event(TransferEvent event) {

@@ -78,11 +78,14 @@ public class TransferResource {
             @QueryParam("to") @PeriodTo @Nullable String to,
             @QueryParam("zone") @PeriodZone @Nullable String zone,
             @QueryParam("idempotencyKey") @ByRequestKey @Nullable String idempotencyKey,
+            @QueryParam("reference") @BookInputs.ByTransferReference @Nullable String reference,
+            @QueryParam("search") @BookInputs.BySearch @Nullable String search,
             @QueryParam("payouts") @DefaultValue("true") @WithPayouts boolean payouts,
             @QueryParam("time") @Pattern(regexp = "^(accepted|block)$") @BookInputs.PeriodTime @Nullable String time) {
         ListQuery query =
                 new ListQuery(asset, memo, state, counterparty, BookPeriod.parse(from, to, zone), before, limit);
-        return pages.transfers(caller.scope().sorted(), query, idempotencyKey, payouts, time);
+        return pages.transfers(
+                caller.scope().sorted(), query, new TransferQuery(idempotencyKey, reference, search, payouts, time));
     }
 
     @GET

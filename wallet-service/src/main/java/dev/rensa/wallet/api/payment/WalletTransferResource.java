@@ -26,9 +26,7 @@ import dev.rensa.wallet.api.common.WalletLookup;
 import dev.rensa.wallet.api.load.Admitted;
 import dev.rensa.wallet.api.load.Watched;
 import dev.rensa.wallet.key.Wallet;
-import dev.rensa.wallet.payment.PreparedTransfer;
 import dev.rensa.wallet.payment.TransferEditor;
-import dev.rensa.wallet.payment.TransferSubmitter;
 import dev.rensa.wallet.problem.WalletProblem;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferStore;
@@ -67,51 +65,43 @@ import org.jspecify.annotations.Nullable;
 @Watched
 public class WalletTransferResource {
 
-    private final TransferSubmitter transfers;
     private final TransferEditor editor;
     private final WalletLookup lookup;
     private final TransferLookup transferLookup;
-    private final CoinReader reader;
-    private final ApprovalBodies approvalBodies;
     private final PaymentPages pages;
     private final TransferStore store;
     private final TransferPresenter presenter;
     private final PaymentResponses responses;
     private final Caller caller;
-    private final KeyedPayments keyed;
+    private final TransferRequests requests;
 
     WalletTransferResource(
-            TransferSubmitter transfers,
             TransferEditor editor,
             WalletLookup lookup,
             TransferLookup transferLookup,
-            CoinReader reader,
-            ApprovalBodies approvalBodies,
             PaymentPages pages,
             TransferStore store,
             TransferPresenter presenter,
             PaymentResponses responses,
             Caller caller,
-            KeyedPayments keyed) {
-        this.transfers = transfers;
+            TransferRequests requests) {
         this.editor = editor;
         this.lookup = lookup;
         this.transferLookup = transferLookup;
-        this.reader = reader;
-        this.approvalBodies = approvalBodies;
         this.pages = pages;
         this.store = store;
         this.presenter = presenter;
         this.responses = responses;
         this.caller = caller;
-        this.keyed = keyed;
+        this.requests = requests;
     }
 
     @POST
     @RolesAllowed("spender")
     @Consumes(MediaType.APPLICATION_JSON)
     @Operation(
-            summary = "Accepts a transfer. Its key is paid once, under the conditions of docs/reference/guarantees.md")
+            summary =
+                    "Pays the coin or an asset. Its key is paid once, under the conditions of docs/reference/guarantees.md")
     @APIResponse(
             responseCode = "202",
             description = "The accepted transfer. If the policy requires approval, the approval with `state` "
@@ -122,10 +112,15 @@ public class WalletTransferResource {
                                     @Schema(
                                             oneOf = {PaymentViews.TransferView.class, PaymentViews.ApprovalView.class
                                             })))
-    @APIResponse(responseCode = "400", description = "invalid-address, amount-not-positive, amount-out-of-range, …")
+    @APIResponse(
+            responseCode = "400",
+            description = "invalid-address, amount-not-positive, amount-out-of-range, too-many-decimals, …")
+    @APIResponse(responseCode = "409", description = "no-assets or watch-only")
     @APIResponse(
             responseCode = "422",
-            description = "insufficient-funds, fee-below-minimum, idempotency-key-reused, " + WalletProblem.LIMIT_CODES)
+            description =
+                    "insufficient-funds, fee-below-minimum, expired, idempotency-key-reused, unknown-asset, not-transferable, "
+                            + "account-frozen, not-member, asset-not-allowed, " + WalletProblem.LIMIT_CODES)
     @APIResponse(responseCode = "423", description = "locked")
     @APIResponse(responseCode = "503", description = "no-node or busy")
     @RecoveryNeeds({COMPLETE_HISTORY, NEXT_NONCE, REFUSAL})
@@ -135,10 +130,7 @@ public class WalletTransferResource {
             @NotNull PaymentBodies.NewTransfer body) {
         int account = RequestReader.index(body.account());
         Wallet wallet = lookup.payer(id, account);
-        return responses.of(keyed.transfer(wallet, account, key, () -> reader.hash(body), () -> {
-            PreparedTransfer transfer = reader.transfer(wallet, body, key, caller.actor());
-            return transfers.submit(transfer, () -> approvalBodies.ofCoins(body));
-        }));
+        return responses.of(requests.pay(wallet, account, key, body, caller.actor()));
     }
 
     @GET
@@ -158,11 +150,16 @@ public class WalletTransferResource {
             @QueryParam("to") @PeriodTo @Nullable String to,
             @QueryParam("zone") @PeriodZone @Nullable String zone,
             @QueryParam("idempotencyKey") @ByRequestKey @Nullable String idempotencyKey,
+            @QueryParam("reference") @BookInputs.ByTransferReference @Nullable String reference,
+            @QueryParam("search") @BookInputs.BySearch @Nullable String search,
             @QueryParam("payouts") @DefaultValue("true") @WithPayouts boolean payouts,
             @QueryParam("time") @Pattern(regexp = "^(accepted|block)$") @BookInputs.PeriodTime @Nullable String time) {
         ListQuery query =
                 new ListQuery(asset, memo, state, counterparty, BookPeriod.parse(from, to, zone), before, limit);
-        return pages.transfers(List.of(lookup.wallet(id).id().value()), query, idempotencyKey, payouts, time);
+        return pages.transfers(
+                List.of(lookup.wallet(id).id().value()),
+                query,
+                new TransferQuery(idempotencyKey, reference, search, payouts, time));
     }
 
     @GET

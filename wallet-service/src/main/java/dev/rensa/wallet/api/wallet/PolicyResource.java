@@ -20,6 +20,7 @@ import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.annotation.security.RolesAllowed;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.NotNull;
+import jakarta.validation.constraints.Pattern;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
@@ -77,8 +78,15 @@ public class PolicyResource {
     @APIResponse(responseCode = "200", description = "The policy")
     @APIResponse(responseCode = "404", description = "unknown-wallet")
     @RecoveryNeeds({})
-    public PolicyViews.PolicyView getPolicy(@PathParam("id") String id) {
-        return view(current(lookup.wallet(id)));
+    public PolicyViews.PolicyView getPolicy(
+            @PathParam("id") String id,
+            @QueryParam("asset")
+                    @Pattern(regexp = AssetLookup.ALL)
+                    @Schema(description = "`all` shows the limits of the coin among `assets`, and not in mon")
+                    @Nullable
+                    String asset) {
+        Policy policy = current(lookup.wallet(id));
+        return asset == null ? view(policy) : viewWithCoin(policy);
     }
 
     @PUT
@@ -100,12 +108,13 @@ public class PolicyResource {
         Wallet wallet = lookup.wallet(id);
         Policy former = current(wallet);
         requireNoOpening(former, body.recipients());
-        List<PolicyViews.AssetLimitsView> entries = body.assets();
+        PolicyViews.PolicyView given = body.withCoinInMon(name -> !isKnown(name, former) && assets.isCoin(name));
+        List<PolicyViews.AssetLimitsView> entries = given.assets();
         Policy coins = new Policy(
-                body.maxTransfer(),
-                body.maxDay(),
-                body.approvalAbove(),
-                recipients(body.recipients()),
+                given.maxTransfer(),
+                given.maxDay(),
+                given.approvalAbove(),
+                recipients(given.recipients()),
                 former.assets());
         Policy policy = entries == null ? coins : coins.withAssets(limits(entries, former));
         if (!policy.isLimited() && !former.assets().isEmpty() && !unlimited) {
@@ -121,7 +130,7 @@ public class PolicyResource {
                 policies.save(wallet.id().value(), policy);
             }
         });
-        return view(policy);
+        return given.equals(body) ? view(policy) : viewWithCoin(policy);
     }
 
     private Policy current(Wallet wallet) {
@@ -159,6 +168,10 @@ public class PolicyResource {
         return List.copyOf(limits.values());
     }
 
+    private static boolean isKnown(String name, Policy former) {
+        return former.assets().keySet().stream().anyMatch(id -> id.toHex().equalsIgnoreCase(name));
+    }
+
     /** An id that the policy has already needs no node, so limits can be lowered at any time. */
     private AssetDefinition definition(String name, Policy former) {
         return former.assets().entrySet().stream()
@@ -190,6 +203,10 @@ public class PolicyResource {
                 policy.approvalAbove(),
                 policy.recipients().stream().map(presenter::address).sorted().toList(),
                 policy.assets().isEmpty() ? null : views(policy));
+    }
+
+    private PolicyViews.PolicyView viewWithCoin(Policy policy) {
+        return view(policy).withCoinAmongAssets(presenter.coinName());
     }
 
     private static List<PolicyViews.AssetLimitsView> views(Policy policy) {

@@ -5,6 +5,8 @@ import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
 import dev.rensa.protocol.api.TextFormats;
 import dev.rensa.protocol.asset.AssetDefinition;
 import dev.rensa.protocol.codec.MalformedException;
+import dev.rensa.protocol.money.Amount;
+import dev.rensa.protocol.verdict.RejectionReason;
 import dev.rensa.service.http.NullRefusal;
 import dev.rensa.service.http.ProblemException;
 import dev.rensa.wallet.api.common.WalletInputs;
@@ -16,7 +18,9 @@ import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Pattern;
 import jakarta.validation.constraints.Size;
 import java.math.BigDecimal;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
@@ -57,7 +61,53 @@ public final class PolicyViews {
             @Nullable
             List<String> recipients,
 
-            @Size(max = Policy.MAX_ASSETS) @Nullable List<@NotNull @Valid AssetLimitsView> assets) {}
+            @Size(max = Policy.MAX_ASSETS) @Nullable List<@NotNull @Valid AssetLimitsView> assets) {
+
+        /** Moves the coin's entry of {@code assets}, if there is one, into the fields in mon. */
+        PolicyView withCoinInMon(Predicate<String> isCoin) {
+            List<AssetLimitsView> all = assets == null ? List.of() : assets;
+            List<AssetLimitsView> ofCoin =
+                    all.stream().filter(each -> isCoin.test(each.asset())).toList();
+            if (ofCoin.isEmpty()) {
+                return this;
+            }
+            if (ofCoin.size() > 1 || maxTransfer != null || maxDay != null || approvalAbove != null) {
+                throw ProblemException.malformed("give the limits of the coin once: in `assets`, or in mon beside it");
+            }
+            AssetLimitsView coin = ofCoin.getFirst();
+            return new PolicyView(
+                    mon(coin.maxTransfer()),
+                    mon(coin.maxDay()),
+                    mon(coin.approvalAbove()),
+                    recipients,
+                    all.stream().filter(each -> !each.equals(coin)).toList());
+        }
+
+        /** The same policy with the coin as the first of its assets. */
+        PolicyView withCoinAmongAssets(String symbol) {
+            List<AssetLimitsView> all = new ArrayList<>(assets == null ? List.of() : assets);
+            all.addFirst(new AssetLimitsView(
+                    symbol, symbol, Amount.COIN_DECIMALS, coins(maxTransfer), coins(maxDay), coins(approvalAbove)));
+            return new PolicyView(null, null, null, recipients, all);
+        }
+
+        private static @Nullable String coins(@Nullable Long mon) {
+            return mon == null ? null : Amount.ofMon(mon).toCoins();
+        }
+
+        private static @Nullable Long mon(@Nullable String coins) {
+            try {
+                return coins == null
+                        ? null
+                        : new BigDecimal(coins)
+                                .movePointRight(Amount.COIN_DECIMALS)
+                                .longValueExact();
+            } catch (ArithmeticException e) {
+                throw new ProblemException(
+                        RejectionReason.AMOUNT_OUT_OF_RANGE, "a limit of the coin exceeds 2^63 - 1 mon");
+            }
+        }
+    }
 
     /**
      * What a wallet may issue, transfer, redeem, reclaim, refund and revoke of one asset, as decimal texts. What is left out is not

@@ -122,6 +122,7 @@ public final class TransferUpdates {
                 .collect(Collectors.toMap(change -> change.after().id(), change -> change));
         Map<TransferId, List<@Nullable Object>> values = new HashMap<>();
         List<List<@Nullable Object>> formerPlans = new ArrayList<>();
+        List<List<@Nullable Object>> formerPayments = new ArrayList<>();
         List<Transfer> before = sql.queryWithFreshPlan(
                 TransferRows.SELECT + " WHERE id IN " + Sql.placeholders(byId.size()),
                 row -> {
@@ -133,6 +134,8 @@ public final class TransferUpdates {
                             transfer.id(), rewritten(stored, change, PaymentTerms.dictionary(transfer.sender(), row)));
                     PaidPlan.entryBefore(stored, change.after())
                             .ifPresent(entry -> formerPlans.add(Sql.values(entry, TransferRows.key(transfer.id()))));
+                    StepFacts.paymentBefore(stored, change.after())
+                            .ifPresent(entry -> formerPayments.add(Sql.values(entry, TransferRows.key(transfer.id()))));
                     return transfer;
                 },
                 TransferRows.keys(byId.keySet()));
@@ -144,11 +147,8 @@ public final class TransferUpdates {
                 changes,
                 change -> Objects.requireNonNull(values.get(change.after().id())));
         requireCurrent(IntStream.of(changed).allMatch(rows -> rows == 1));
-        sql.batch(
-                "UPDATE sent SET former_plans = " + dialect.appendBytes("COALESCE(former_plans, unhex(''))")
-                        + " WHERE id = ?",
-                formerPlans,
-                row -> row);
+        sql.batch(StepFacts.append("former_plans", dialect), formerPlans, row -> row);
+        sql.batch(StepFacts.append("former_payments", dialect), formerPayments, row -> row);
     }
 
     private static List<@Nullable Object> rewritten(StoredTransfer before, TransferChange change, byte[] dictionary) {

@@ -72,7 +72,7 @@ public final class TransferSearch {
         if (delayed != null) {
             // The expression keeps PostgreSQL from reading all transfers in the order of their ids.
             Source inBlocks = new Source(reader.through("sent", "sent_delayed"), "substr(id, 1)", new Conditions());
-            for (Source source : idempotencyKey == null ? List.of(inBlocks) : byKey(idempotencyKey)) {
+            for (Source source : byName().orElse(List.of(inBlocks))) {
                 ids.addAll(ids(delayedIn(source, delayed), filter, LOWEST, cursor, limit));
             }
         }
@@ -131,14 +131,10 @@ public final class TransferSearch {
     }
 
     private List<Source> markedSources(MarkedMemos memos) {
-        return idempotencyKey != null
-                ? byKey(idempotencyKey)
-                : List.of(
-                        new Source(
-                                reader.through("sent", memos.index("sent")),
-                                "substr(id, 1)",
-                                memos.ofColumn(reader.dialect())),
-                        terms(memos.ofTerms()));
+        return byName().orElseGet(() -> List.of(
+                new Source(
+                        reader.through("sent", memos.index("sent")), "substr(id, 1)", memos.ofColumn(reader.dialect())),
+                terms(memos.ofTerms())));
     }
 
     /** Takes the candidates in the order of the list. There can be more results than the limit. */
@@ -166,7 +162,7 @@ public final class TransferSearch {
             return selective.isEmpty() ? List.of(transfers(PRIMARY_KEY, new Conditions())) : selective;
         }
         if (!selective.isEmpty()
-                && (idempotencyKey != null
+                && (byName().isPresent()
                         || !reader.hasFew(
                                 reader.through("sent", "sent_by_wallet"),
                                 new Conditions()
@@ -185,8 +181,9 @@ public final class TransferSearch {
         String state = filter.state();
         PublicKey other = filter.counterparty();
         AssetId asset = filter.assets().asset();
-        if (idempotencyKey != null) {
-            return byKey(idempotencyKey);
+        Optional<List<Source>> named = byName();
+        if (named.isPresent()) {
+            return named.get();
         }
         if (memo != null) {
             return byTerm(SearchTerm.MEMO, memo);
@@ -209,6 +206,30 @@ public final class TransferSearch {
             return byTerm(SearchTerm.COUNTERPARTY, other);
         }
         return asset == null ? List.of() : byTerm(SearchTerm.ASSET, asset);
+    }
+
+    /** The indexes of the key, of the search or of the reference, if one of them is given. */
+    private Optional<List<Source>> byName() {
+        PaymentFilter.Search search = filter.search();
+        if (idempotencyKey != null) {
+            return Optional.of(byKey(idempotencyKey));
+        }
+        if (search == null) {
+            return Optional.ofNullable(filter.reference()).map(reference -> List.of(byReference(reference)));
+        }
+        List<Source> sources = new ArrayList<>(byKey(search.text()));
+        sources.add(byReference(search.text()));
+        sources.add(byId(new TransferId(search.text())));
+        Optional.ofNullable(search.ofTransaction()).map(this::byId).ifPresent(sources::add);
+        return Optional.of(sources);
+    }
+
+    private Source byReference(String reference) {
+        return transfers("sent_by_reference", new Conditions().and("reference = ?", reference));
+    }
+
+    private Source byId(TransferId id) {
+        return transfers(PRIMARY_KEY, new Conditions().and("id = ?", TransferRows.key(id)));
     }
 
     /** The lines of a payout have no key of their own, and a reset of the network moves keys to another column. */
@@ -247,7 +268,7 @@ public final class TransferSearch {
     }
 
     private Conditions withFilters(Conditions where, PaymentFilter wanted) {
-        IndexReader.matching(where, "sent", wanted);
+        IndexReader.matching(where, "sent", wanted).ifGiven("sent.reference = ?", wanted.reference());
         if (!wanted.assets().withAssets()) {
             where.and("(sent.asset IS NULL OR " + TransferFlag.SPENDS_COINS.isSetSql() + ")");
         }

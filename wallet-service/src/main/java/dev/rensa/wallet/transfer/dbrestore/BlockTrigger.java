@@ -89,7 +89,8 @@ public final class BlockTrigger {
             TransferJournal journal = state.journal();
             TransferRequest request = new TransferRequest(
                     network.hash(), from, Order.Assets.empty(network.minimumFee()), null, "", Transition.WALLET);
-            Transfer filler = Transfer.requested(journal.nextId(), request, Transfer.GAP_FILLER, journal.now());
+            long now = journal.now();
+            Transfer filler = Transfer.requested(journal.nextId(now), request, Transfer.GAP_FILLER, now);
             state.loader().claim(List.of(from.key()));
             if (state.leases().holds(from.key())) {
                 state.nonceSync().apply(from.key(), view);

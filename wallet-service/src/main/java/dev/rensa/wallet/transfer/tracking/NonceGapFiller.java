@@ -210,13 +210,14 @@ final class NonceGapFiller {
             case Order.Coins _ -> Order.Coins.selfPayment(other.sender(), fee, 0);
             case Order.Assets _ -> Order.Assets.empty(fee);
         };
-        TransferId id = journal.nextId();
+        long now = journal.now();
+        TransferId id = journal.nextId(now);
         Transfer transfer = Transfer.requested(
                 id,
                 new TransferRequest(journal.network(), from, order, null, "", Transition.WALLET),
                 mark == null ? Marks.of(other.wallet(), null, id) : mark,
                 Transfer.GAP_FILLER,
-                journal.now());
+                now);
         journal.open().add(transfer);
         return transfer;
     }

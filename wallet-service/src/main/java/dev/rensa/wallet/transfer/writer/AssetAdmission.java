@@ -4,6 +4,7 @@ import dev.rensa.protocol.api.Problem;
 import dev.rensa.protocol.money.Amount;
 import dev.rensa.protocol.verdict.Rejection;
 import dev.rensa.protocol.verdict.RejectionReason;
+import dev.rensa.wallet.asset.Obstacle;
 import dev.rensa.wallet.asset.OpenOperations;
 import dev.rensa.wallet.asset.OperationList;
 import dev.rensa.wallet.asset.OperationPlanner;
@@ -55,12 +56,23 @@ final class AssetAdmission {
             });
             OperationPlanner.Plan plan = planner.plan(operations);
             if (!plan.obstacles().isEmpty()) {
-                throw new TransferRefusedException(
-                        operations.describe(plan.obstacles().getFirst()));
+                throw refusal(planner, operations, plan.obstacles().getFirst());
             }
             planned.add(transfer.withOrder(order.withPlan(plan.operations())));
         }
         return planned;
+    }
+
+    private static TransferRefusedException refusal(
+            OperationPlanner planner, OperationList operations, Obstacle obstacle) {
+        TransferRefusedException refusal = new TransferRefusedException(operations.describe(obstacle));
+        // The later lines of a payout have changed the planner's state.
+        return obstacle.reason() != RejectionReason.INSUFFICIENT_FUNDS || operations.isSeparable()
+                ? refusal
+                : planner.shortage(operations, obstacle.index())
+                        .map(figures ->
+                                new TransferRefusedException(refusal.document().withFigures(figures)))
+                        .orElse(refusal);
     }
 
     /** A new request with the lowest fee that the network accepts for it. */

@@ -116,7 +116,7 @@ public final class Payouts {
         state.loader().claim(List.of(request.from().key()));
         List<Transfer> requested = state.admission().request(request, view);
         Payout payout = new Payout(
-                state.journal().nextId(),
+                state.journal().nextId(state.journal().now()),
                 request.network(),
                 request.from().wallet(),
                 request.idempotencyKey(),

@@ -6,6 +6,8 @@ import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.money.Amount;
 import dev.rensa.protocol.transaction.AssetOperation.Redeem;
 import dev.rensa.protocol.transaction.Transaction;
+import dev.rensa.protocol.verdict.Rejection;
+import dev.rensa.protocol.verdict.RejectionReason;
 import dev.rensa.wallet.asset.OpenOperations;
 import dev.rensa.wallet.asset.OperationList;
 import dev.rensa.wallet.asset.PlanningInput;
@@ -156,10 +158,11 @@ final class TransferAdmission {
     }
 
     private Transfer transferOf(TransferRequest request) {
-        TransferId id = journal.nextId();
+        long now = journal.now();
+        TransferId id = journal.nextId(now);
         String key = request.idempotencyKey();
         Hash mark = Marks.of(request.from().wallet(), key == null ? null : matcher.markedPart(key), id);
-        return Transfer.requested(id, request, mark, kindOf(request.order()), journal.now());
+        return Transfer.requested(id, request, mark, kindOf(request.order()), now);
     }
 
     /**
@@ -174,13 +177,15 @@ final class TransferAdmission {
         List<Transfer> lines = new ArrayList<>(payout.orders().size());
         int line = 0;
         for (Order order : payout.orders()) {
+            long now = journal.now();
             lines.add(Transfer.requested(
-                    journal.nextId(),
+                    journal.nextId(now),
                     new TransferRequest(
-                            payout.network(), payout.from(), order, null, payout.requestHash(), payout.actor()),
+                                    payout.network(), payout.from(), order, null, payout.requestHash(), payout.actor())
+                            .with(payout.notes().get(lines.size()), payout.requestHash()),
                     Marks.ofLine(payout.from().wallet(), payout.idempotencyKey(), line),
                     kindOf(order),
-                    journal.now()));
+                    now));
             line += order.lines();
         }
         return lines;
@@ -192,6 +197,14 @@ final class TransferAdmission {
                         ? Stream.empty()
                         : Stream.of(payout.from().key()));
         return checkFundsAndLots(lines, view, payout.planning(), foreign);
+    }
+
+    private static void requireTimeLeft(Transfer transfer) {
+        long now = transfer.request().createdAtMillis();
+        if (transfer.isOverdue(now)) {
+            throw new TransferRefusedException(new Rejection(
+                    RejectionReason.EXPIRED, "`validUntilMillis` has passed; the wallet's time is " + now));
+        }
     }
 
     private static String kindOf(Order order) {
@@ -229,7 +242,9 @@ final class TransferAdmission {
         List<Transfer> requested =
                 planning == null ? offered : affordable(offered, view.balance() - reservedMon, planning.minimumFee());
         Function<Predicate<Transfer>, List<Transfer>> planner = isPaid -> {
-            long unpaid = cost(requested.stream().filter(isPaid.negate()).toList());
+            List<Transfer> unknown = requested.stream().filter(isPaid.negate()).toList();
+            unknown.forEach(TransferAdmission::requireTimeLeft);
+            long unpaid = cost(unknown);
             if (unpaid > 0) {
                 Funds.requirePayable(unpaid, view, reservedMon);
             }

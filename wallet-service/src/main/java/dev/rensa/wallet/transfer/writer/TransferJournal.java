@@ -71,8 +71,9 @@ public final class TransferJournal {
         return clock.millis();
     }
 
-    public TransferId nextId() {
-        return ids.next(now());
+    /** Takes the time that the transfer shows, because lists select periods by ids. */
+    public TransferId nextId(long nowMillis) {
+        return ids.next(nowMillis);
     }
 
     public OpenTransfers open() {

@@ -11,6 +11,7 @@ import dev.rensa.wallet.access.WalletScope;
 import dev.rensa.wallet.api.caller.Caller;
 import dev.rensa.wallet.key.WalletId;
 import dev.rensa.wallet.transfer.Notice;
+import dev.rensa.wallet.transfer.RequestNote;
 import dev.rensa.wallet.transfer.TestOrders;
 import dev.rensa.wallet.transfer.TransferEvent;
 import dev.rensa.wallet.transfer.TransferFeed;
@@ -310,6 +311,9 @@ class TransferStreamsTest {
                 TestOrders.coins(KEY, 1),
                 null,
                 "name",
-                List.of());
+                List.of(),
+                null,
+                null,
+                RequestNote.NONE);
     }
 }

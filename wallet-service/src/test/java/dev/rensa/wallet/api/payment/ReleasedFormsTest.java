@@ -51,6 +51,7 @@ import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -236,7 +237,7 @@ class ReleasedFormsTest {
                 refunds,
                 new Fees(nodes, clock),
                 deadlines());
-        return new AssetRequestReader(nodes, new AssetLookup(assets), preparer, refunds);
+        return new AssetRequestReader(nodes, new AssetLookup(assets, nodes), preparer, refunds);
     }
 
     /** The height and the time of the samples. Release 0.3 added no margin for malicious leaders to the height. */
@@ -280,13 +281,20 @@ class ReleasedFormsTest {
         chain.mine();
         bench.lookUntil(() ->
                 transfers.stream().noneMatch(each -> bench.current(each).state().isOpen()));
-        TransferPresenter presenter =
-                new TransferPresenter(new Presenter(bench.nodes(), "rns", chain::height, () -> 0));
+        TransferPresenter presenter = new TransferPresenter(
+                new Presenter(bench.nodes(), "rns", chain::height, () -> 0), _ -> Optional.empty());
         for (Transfer transfer : transfers) {
             storedValues(bench.current(transfer))
                     .forEach((column, value) -> forms.add(name + " " + column + ": [" + value + "]"));
             ObjectNode view = json.valueToTree(presenter.transfer(bench.current(transfer), null));
             view.path("operations").forEach(operation -> ((ObjectNode) operation).remove(LATER_FIELDS));
+            view.remove(List.of("symbol", "asset", "quantity"));
+            // Releases up to 0.8 named no recipient of assets here, and no time as the deadline of coins.
+            if (transfer.order() instanceof Order.Assets) {
+                view.set("recipient", view.get("sender"));
+            } else {
+                view.remove("validUntilMillis");
+            }
             forms.add(name + " view: " + json.writeValueAsString(view.remove(List.of("id", "network", "block"))));
         }
     }

@@ -30,6 +30,7 @@ import dev.rensa.wallet.node.NodesPolicy;
 import dev.rensa.wallet.node.OwnNodes;
 import dev.rensa.wallet.transfer.FollowedBlock;
 import dev.rensa.wallet.transfer.Order;
+import dev.rensa.wallet.transfer.RequestNote;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferEvent;
 import dev.rensa.wallet.transfer.TransferId;
@@ -38,6 +39,7 @@ import java.io.IOException;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** A view is built by position, so every field here has a value that no other field of its type has. */
@@ -61,11 +63,12 @@ class TransferPresenterTest {
         assertThat(view(Transfer.PAYMENT, order, cancellation, List.of()))
                 .isEqualTo(expected(cancellation, """
                 "recipient": "%s", "amount": 150000000, "coins": "1.5", "validUntil": 900, "expiresAtMillis": 7000,
+                    "validUntilMillis": 7000, "symbol": "RNS", "quantity": "1.5",
                 "kind": "payment", "cancelling": true""".formatted(address(SHOP))));
     }
 
     @Test
-    void shouldShowAssetsAsNoCoinsToTheSender() throws IOException {
+    void shouldShowAssetsAsNoCoins() throws IOException {
         AssetDefinition points = OutsideIssuer.definition(SENDER, "POINT");
         AssetOperation paid = new AssetOperation.Send(points.id(), SHOP, Day.NEVER, 21, "paid");
         AssetOperation frozen = new AssetOperation.Send(points.id(), SHOP, Day.NEVER, 22, "frozen");
@@ -84,7 +87,9 @@ class TransferPresenterTest {
         assertThat(view.remove("leftOut").findValuesAsText("memo")).containsExactly("frozen");
         assertThat(view).isEqualTo(expected(signed, """
                 "recipient": "%s", "amount": 0, "coins": "0", "validUntil": 0, "validUntilMillis": 8000,
-                "kind": "assets", "cancelling": false""".formatted(address(SENDER))));
+                "symbol": "POINT", "asset": "%s", "quantity": "21",
+            "kind": "assets", "cancelling": false""".formatted(
+                        address(SHOP), points.id().toHex())));
     }
 
     private JsonNode expected(Transaction signed, String more) throws IOException {
@@ -92,7 +97,8 @@ class TransferPresenterTest {
                 {"id": "the-id", "walletId": "till", "account": 3, "network": "%s", "sender": "%s", "fee": 11,
                  "offeredFee": 13, "memo": "tea", "state": "mined", "formerChain": false, "idempotencyKey": "the-key",
                  "nonce": 5, "transactionId": "%s", "height": 40, "block": "%s", "confirmations": 8,
-                 "reasonCode": "the-code", "reason": "the reason", "createdAtMillis": 1000, "updatedAtMillis": 2000,
+                 "reference": "the reference", "metadata": {"room": "12"}, "traceId": "the-trace",
+             "reasonCode": "the-code", "reason": "the reason", "createdAtMillis": 1000, "updatedAtMillis": 2000,
                  "history": [{"version": 4, "atMillis": 1500, "state": "signed", "actor": "aiko", "cause": "the cause"}],
                  %s}""".formatted(
                         chain.network().toHex(), address(SENDER), signed.id().toHex(), BLOCK.toHex(), more));
@@ -107,12 +113,20 @@ class TransferPresenterTest {
         Transfer transfer = new Transfer(
                 ID,
                 new Transfer.Payer(chain.network(), new WalletId("till"), 3, SENDER),
-                new Transfer.Request(kind, order, "the-key", "the-hash", null, 1_000),
+                new Transfer.Request(
+                        kind,
+                        order,
+                        "the-key",
+                        "the-hash",
+                        null,
+                        1_000,
+                        new RequestNote("the reference", Map.of("room", "12"), "the-trace")),
                 new Transfer.Status(TransferState.MINED, 6, 2_000, new Transfer.Reason("the-code", "the reason"), 0),
                 new Transfer.Signing(5L, signed, List.of(), obstacles),
                 new FollowedBlock(40, BLOCK));
         TransferEvent step = new TransferEvent(ID, 4, 1_500, TransferState.SIGNED, "aiko", "the cause");
-        TransferPresenter presenter = new TransferPresenter(new Presenter(nodes, "rns", () -> 47, () -> 0));
+        TransferPresenter presenter =
+                new TransferPresenter(new Presenter(nodes, "rns", () -> 47, () -> 0), _ -> Optional.empty());
         return json.readValue(json.writeValueAsString(presenter.transfer(transfer, List.of(step))), ObjectNode.class);
     }
 

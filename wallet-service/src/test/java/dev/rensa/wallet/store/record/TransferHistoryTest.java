@@ -96,6 +96,26 @@ class TransferHistoryTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldKeepTheTransactionAndTheReasonOfEachEvent(boolean ofAssets) {
+        List<Transition> life = SampleTransfers.life(SampleTransfers.requested(1, ofAssets, "tea"), 0);
+
+        life.forEach(step -> store.record(REPLICA, List.of(step)));
+
+        assertThat(events()).map(TransferNotice.class::cast).zipSatisfy(life, (notice, step) -> {
+            Transfer then = step.after();
+            assertThat(notice.reasonCode()).isEqualTo(then.reasonCode());
+            assertThat(notice.paid())
+                    .isEqualTo(
+                            then.minedIn() == null
+                                    ? null
+                                    : new TransferNotice.Paid(
+                                            then.transaction().id(),
+                                            then.transaction().fee()));
+        });
+    }
+
     /** Damaged rows show which ones are read. */
     @Test
     void shouldReadOnlyTheWantedEventOfALongLog() {

@@ -1,5 +1,6 @@
 package dev.rensa.wallet.shop.sale.model;
 
+import dev.rensa.wallet.transfer.RequestNote;
 import dev.rensa.protocol.asset.AssetDefinition;
 import dev.rensa.protocol.asset.Day;
 import dev.rensa.protocol.crypto.BlockHash;
@@ -107,7 +108,7 @@ final class PaymentCalls {
             return assets.payout(account(payment), points, operations(payment, points), payment.key, ACTOR);
         }
         CoinPreparer.PayoutLines lines = coins.payout(account(payment));
-        drafts(payment).forEach(lines::add);
+        drafts(payment).forEach(line -> lines.add(line, RequestNote.NONE));
         return lines.prepare(payment.key, ACTOR);
     }
 
@@ -119,8 +120,8 @@ final class PaymentCalls {
 
     private static List<CoinDraft> drafts(Payment payment) {
         return payment.lines.stream()
-                .map(line ->
-                        new CoinDraft(line.recipient(), Amount.ofMon(line.amount()), payment.key, null, null, null))
+                .map(line -> new CoinDraft(
+                        line.recipient(), Amount.ofMon(line.amount()), payment.key, null, null, null, null))
                 .toList();
     }
 
