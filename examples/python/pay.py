@@ -30,7 +30,7 @@ payer = expect(WalletView, create_wallet.sync(client=wallet, body=NewWallet(labe
 shop = expect(WalletView, create_wallet.sync(client=wallet, body=NewWallet(label="Shop in Python")))
 mine.sync(client=node, body=MineRequest(miner=payer.address, blocks=2))
 
-payment = NewTransfer(recipient=shop.address, amount=150_000_000, memo="two cups of sencha")
+payment = NewTransfer(recipient=shop.address, asset="RNS", quantity="1.5", reference="order-4711")
 transfer = expect(TransferOrApproval, create_transfer.sync(payer.id, client=wallet, body=payment))
 for _ in range(150):
     # A slow wallet may see several new blocks at once, so the state can skip "mined".
@@ -41,7 +41,7 @@ for _ in range(150):
     time.sleep(0.2)
     transfer = expect(TransferView, get_transfer.sync(transfer.id, client=wallet))
 
-too_much = NewTransfer(recipient=shop.address, coins="1000000")
+too_much = NewTransfer(recipient=shop.address, asset="RNS", quantity="1000000")
 problem = expect(Problem, create_transfer.sync(payer.id, client=wallet, body=too_much))
 refusal = {"status": problem.status, "code": problem.code}
 print(json.dumps({"recipient": shop.address, "state": transfer.state, "refusal": refusal}))

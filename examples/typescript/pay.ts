@@ -27,7 +27,7 @@ answer(await node.POST("/mine", { body: { miner: payer.address, blocks: 2 } }));
 const accepted = answer(
     await wallet.POST("/wallets/{id}/transfers", {
         params: { path: { id: payer.id } },
-        body: { recipient: shop.address, amount: 150_000_000, memo: "two cups of sencha" },
+        body: { recipient: shop.address, asset: "RNS", quantity: "1.5", reference: "order-4711" },
     }),
 );
 let state: string = accepted.state;
@@ -44,7 +44,7 @@ for (let attempt = 0; attempt < 150 && !["mined", "final"].includes(state); atte
 
 const refused = await wallet.POST("/wallets/{id}/transfers", {
     params: { path: { id: payer.id } },
-    body: { recipient: shop.address, coins: "1000000" },
+    body: { recipient: shop.address, asset: "RNS", quantity: "1000000" },
 });
 const problem: Problem | undefined = refused.error;
 console.log(

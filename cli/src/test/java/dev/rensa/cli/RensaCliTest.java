@@ -1,5 +1,6 @@
 package dev.rensa.cli;
 
+import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rensa.cli.session.WalletSession;
@@ -368,8 +369,30 @@ class RensaCliTest {
         assertThat(run(line).err()).contains(advice).doesNotContain("ny words");
     }
 
-    @Test
-    void shouldNotAskForARedemptionToBePaidBack() {
+    @ParameterizedTest
+@ValueSource(strings = {"RNS", "POINT"})
+void shouldPayAnythingByOneRouteWithItsNote(String symbol) {
+wallet.on(TRANSFERS, PAYMENT.formatted("final"));
+
+run("pay 2 " + symbol + " --from cafe --to hanako --reference order-1 --metadata room=12");
+
+JsonObject body = wallet.sent.getFirst().body();
+assertThat(wallet.sent.getFirst().target()).isEqualTo(TRANSFERS);
+assertThat(body.text("reference")).isEqualTo("order-1");
+assertThat(body.object("metadata").text("room")).isEqualTo("12");
+}
+
+@Test
+void shouldShowAPaymentByItsReference() {
+String payment = "{'id':'p1','state':'final','sender':'rns1pcafe','recipient':'rns1pcafe','amount':1,'coins':'1','fee':0,"
++ "'memo':'','kind':'payment','reference':'order-1','metadata':{'room':'12'}}";
+wallet.on("GET /transfers?asset=all&search=order-1&limit=5", "{'transfers':[" + payment + "]}").on("GET /transfers/p1", payment);
+
+assertThat(run("payment show order-1").out()).contains("Payment p1 is final").containsPattern("room +12");
+}
+
+@Test
+void shouldNotAskForARedemptionToBePaidBack() {
         wallet.on("GET /transfers/p1", "{'id':'p1','state':'final','operations':[{'kind':'redeem'}]}");
 
         assertThat(run("payment cancel p1").err()).contains("Only the issuer");

@@ -48,7 +48,7 @@ public final class HoldCommands {
                 "Reserve coins or a transferable asset for one payee.",
                 "You cannot spend it or take it back before the deadline. Afterwards it returns by itself."
             },
-            footer = "hold place 3 --from guest --to hotel --for 2days --memo \"booking 4711\"")
+            footer = "hold place 3 --from guest --to hotel --for 2days --reference booking-4711")
     static void place(@Mixin HoldOptions terms, @Mixin Parties parties, @Mixin Sending sending) {
         parties.place(terms, Function.identity(), sending);
     }
@@ -103,7 +103,7 @@ public final class HoldCommands {
                     .map(quantity -> holds.take(target.id(), quantity))
                     .orElseGet(() -> holds.take(target.id(), Coins.of(amount)));
         }
-        send(order.account(target.account), sending);
+        send(target.complete(order), sending);
     }
 
     @Command(
@@ -127,7 +127,7 @@ public final class HoldCommands {
             session.intends(new Intent.Spend(
                     payee, price.quantity().map(Quantity::asset).orElse(null)));
         }));
-        send(payee.holds().accept(target.id()).account(target.account), sending);
+        send(target.complete(payee.holds().accept(target.id())), sending);
     }
 
     /**
@@ -156,7 +156,7 @@ public final class HoldCommands {
             },
             footer = "hold release ID --wallet hotel")
     static void release(@Mixin Target target, @Mixin Sending sending) {
-        send(sending.payer(target.wallet).holds().release(target.id()).account(target.account), sending);
+        send(target.complete(sending.payer(target.wallet).holds().release(target.id())), sending);
     }
 
     @Command(
@@ -287,13 +287,16 @@ public final class HoldCommands {
         @Option(names = "--account", paramLabel = "N", description = PayCommands.ACCOUNT)
         int account;
 
-        void place(HoldOptions terms, Function<NewHold, NewHold> withPrice, Sending sending) {
+        @Mixin
+NoteOptions note = new NoteOptions();
+
+void place(HoldOptions terms, Function<NewHold, NewHold> withPrice, Sending sending) {
             WalletSession session = sending.session();
             RensaWallet payer = sending.payer(from);
             NewHold hold = withPrice.apply(terms.hold(session.names().address(to), symbols(session)));
             session.intends(
                     new Intent.Spend(payer, hold.json().findText("asset").orElse(null)));
-            send(payer.holds().place(hold).memo(memo).account(account), sending);
+            send(note.addTo(payer.holds().place(hold)).memo(memo).account(account), sending);
         }
     }
 
@@ -309,8 +312,13 @@ public final class HoldCommands {
         @Option(names = "--account", paramLabel = "N", description = "the account of that wallet (default: 0)")
         int account;
 
-        String id() {
-            return checked(holdId);
-        }
+        @Mixin
+NoteOptions note = new NoteOptions();
+
+String id() { return checked(holdId); }
+
+PaymentOrder complete(PaymentOrder order) {
+return note.addTo(order).account(account);
+}
     }
 }

@@ -28,7 +28,7 @@ public final class IssuerCommands {
             name = "issue",
             description = "Create points for a holder.",
             footer = {
-                "issue 500 POINT --to hanako --memo \"order 4711\"",
+                "issue 500 POINT --to hanako --reference order-4711",
                 "issue 100 POINT --to hanako --last-day 2027-03-31"
             })
     static void issue(
@@ -37,14 +37,7 @@ public final class IssuerCommands {
             @Option(names = "--to", required = true, paramLabel = "NAME", description = PayCommands.PARTY) String to,
             @Mixin LastDayOption lastDay,
             @Option(names = "--memo", defaultValue = "", paramLabel = "TEXT", description = PayCommands.MEMO)
-                    String memo,
-            @Mixin Sending sending) {
-        WalletSession session = sending.session();
-        Asset asset = session.asset(symbol);
-        Quantity quantity = WalletSession.quantity(amount, asset);
-        RensaWallet issuer = sending.issuer(asset);
-        Payment payment = sending.send(
-                issuer.perform(lastDay.issue(quantity, session.names().address(to)))
+                    String memo, @Mixin NoteOptions note, @Mixin Sending sending) { WalletSession session = sending.session(); Asset asset = session.asset(symbol); Quantity quantity = WalletSession.quantity(amount, asset); RensaWallet issuer = sending.issuer(asset); Payment payment = sending.send( note.addTo(issuer.perform(lastDay.issue(quantity, session.names().address(to))))
                         .memo(memo)
                         .account(asset.issuerAccount()));
         String validity = payment.operations().stream()

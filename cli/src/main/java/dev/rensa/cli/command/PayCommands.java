@@ -50,8 +50,7 @@ public final class PayCommands {
             @Option(names = "--from", required = true, paramLabel = "WALLET", description = "who pays") String from,
             @Option(names = "--to", required = true, paramLabel = "NAME", description = PARTY) String to,
             @Option(names = "--memo", defaultValue = "", paramLabel = "TEXT", description = MEMO) String memo,
-            @Option(names = "--account", paramLabel = "N", description = ACCOUNT) int account,
-            @Mixin Sending sending) {
+            @Option(names = "--account", paramLabel = "N", description = ACCOUNT) int account, @Mixin NoteOptions note, @Mixin Sending sending) {
         WalletSession session = sending.session();
         RensaWallet payer = sending.payer(from);
         String recipient = session.names().address(to);
@@ -61,7 +60,7 @@ public final class PayCommands {
                 : WalletSession.quantity(amount, session.asset(symbol));
         PaymentOrder order = isCoin ? payer.pay(Coins.of(amount), recipient) : payer.pay(quantity, recipient);
         session.intends(new Intent.Spend(payer, isCoin ? null : quantity.asset()));
-        sending.perform(order.memo(memo).account(account), from + " pays " + Display.amount(quantity) + " to " + to);
+        sending.perform(note.addTo(order).memo(memo).account(account), from + " pays " + Display.amount(quantity) + " to " + to);
     }
 
     @Command(
@@ -72,7 +71,7 @@ public final class PayCommands {
             },
             footer = {
                 "redeem 120 POINT --from hanako --at cafe",
-                "redeem 500 YEN 120 POINT --from hanako --at cafe --memo \"order 4712\""
+                "redeem 500 YEN 120 POINT --from hanako --at cafe --reference order-4712"
             })
     static void redeem(
             @Parameters(arity = "1..*", paramLabel = "AMOUNT ASSET", description = "such as 120 POINT")
@@ -81,8 +80,7 @@ public final class PayCommands {
             @Option(names = "--at", required = true, paramLabel = "NAME", description = "the shop: " + PARTY)
                     String shop,
             @Option(names = "--memo", defaultValue = "", paramLabel = "TEXT", description = MEMO) String memo,
-            @Option(names = "--account", paramLabel = "N", description = ACCOUNT) int account,
-            @Mixin Sending sending) {
+            @Option(names = "--account", paramLabel = "N", description = ACCOUNT) int account, @Mixin NoteOptions note, @Mixin Sending sending) {
         if (words.size() % 2 != 0) {
             throw CommandFailure.usage("Each amount needs the symbol of its asset, such as 120 POINT.");
         }
@@ -100,7 +98,7 @@ public final class PayCommands {
                 .map(amount -> Operation.redeem(amount, address))
                 .toList());
         String spent = amounts.stream().map(Display::amount).collect(Collectors.joining(" and "));
-        sending.perform(order.memo(memo).account(account), from + " redeems " + spent + " at " + shop);
+        sending.perform(note.addTo(order).memo(memo).account(account), from + " redeems " + spent + " at " + shop);
     }
 
     @Command(

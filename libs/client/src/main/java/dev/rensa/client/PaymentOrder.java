@@ -1,5 +1,6 @@
 package dev.rensa.client;
 
+import java.util.Objects;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import com.google.errorprone.annotations.CheckReturnValue;
 import dev.rensa.client.amount.Coins;
@@ -49,7 +50,20 @@ public final class PaymentOrder {
         return with("memo", memo);
     }
 
-    /** The index of the paying account. The default is 0. */
+    /**
+ * Your own name for the payment, such as an order number, of up to 128 characters. It stays in the wallet service, whose
+ * payments, entries and events show it. A repeated order must have the same.
+ */
+public PaymentOrder reference(String reference) {
+return with("reference", reference);
+}
+
+/** One of up to 10 further texts of up to 200 characters, which stay private like the {@link #reference}. */
+public PaymentOrder metadata(String name, String value) {
+return with("metadata", body.findObject("metadata").orElse(JsonObject.EMPTY).with(name, Objects.requireNonNull(value, name)));
+}
+
+/** The index of the paying account. The default is 0. */
     public PaymentOrder account(int index) {
         return with("account", index);
     }
@@ -59,7 +73,7 @@ public final class PaymentOrder {
         return with("fee", fee.mon());
     }
 
-    /** For operations on assets: the ledger time after which they are never carried out. */
+    /** The deadline, after which the payment expires. Wait for that state before you pay again. */
     public PaymentOrder validUntil(Instant time) {
         return with("validUntilMillis", time.toEpochMilli());
     }

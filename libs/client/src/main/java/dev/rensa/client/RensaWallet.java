@@ -96,7 +96,8 @@ public final class RensaWallet {
     }
 
     /**
-     * Erases its label and its reference, the labels of its accounts, and the contacts with its addresses. Balances and
+     * Erases its label and its reference, the labels of its accounts, the contacts with its addresses, and the references and
+     * the metadata of the payments from it and to it. Balances and
      * payments stay. It needs the role admin, and returns the changed wallet.
      */
     @CanIgnoreReturnValue
@@ -176,9 +177,10 @@ public final class RensaWallet {
         return new PaymentOrder(calls, post("transfers"), body);
     }
 
-    /** See {@link Operation#transfer}. */
-    public PaymentOrder pay(Quantity quantity, String recipient) {
-        return perform(Operation.transfer(quantity, recipient));
+    /** Pays an address in a transferable asset, or in the coin if the quantity has its symbol. */
+public PaymentOrder pay(Quantity quantity, String recipient) {
+JsonObject body = JsonObject.EMPTY.with("recipient", recipient).with("asset", quantity.asset()).with("quantity", quantity.value().toPlainString());
+return new PaymentOrder(calls, post("transfers"), body);
     }
 
     /** See {@link Operation#define}. */

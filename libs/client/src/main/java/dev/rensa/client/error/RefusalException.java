@@ -89,7 +89,7 @@ public final class RefusalException extends RensaException {
         return status;
     }
 
-    /** The whole problem document, with optional fields such as {@code neededMon} and {@code availableMon}. */
+    /** The whole problem document, with optional fields such as {@code figures} and {@code traceId}. */
     public JsonObject json() {
         return JsonObject.parse(document);
     }

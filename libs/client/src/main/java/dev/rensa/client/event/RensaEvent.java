@@ -83,7 +83,17 @@ public record RensaEvent(String id, JsonObject json) {
         return json.text("memo");
     }
 
-    /** The key of the request, for a payment that a wallet sent. */
+    /** The reference of the order behind a sent payment or an entry. */
+public Optional<String> reference() {
+return json.findText("reference");
+}
+
+/** A text of the metadata of the order behind a sent payment or an entry. */
+public Optional<String> metadata(String name) {
+return json.findObject("metadata").flatMap(metadata -> metadata.findText(name));
+}
+
+/** The key of the request, for a payment that a wallet sent. */
     public Optional<String> idempotencyKey() {
         return json.findText("idempotencyKey");
     }

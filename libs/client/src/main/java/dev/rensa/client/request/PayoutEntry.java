@@ -36,7 +36,12 @@ public final class PayoutEntry {
         return new PayoutEntry(json.with("memo", memo), asset);
     }
 
-    /** For an issue: an expiry date instead of the payout's. */
+    /** For coins: your own name for this line, which stays in the wallet service. */
+public PayoutEntry reference(String reference) {
+return new PayoutEntry(json.with("reference", reference), asset);
+}
+
+/** For an issue: an expiry date instead of the payout's. */
     public PayoutEntry lastDay(LocalDate lastDay) {
         return new PayoutEntry(json.with("lastDay", lastDay.toString()), asset);
     }

@@ -13,7 +13,7 @@ import java.util.Objects;
  * Selects what a list, a balance or a statement covers. All conditions must hold. The wallet refuses a condition that
  * does not apply to the call, and never ignores it.
  *
- * <pre>{@code wallet.sent(Where.any().memo("order 4711"))}</pre>
+ * <pre>{@code wallet.sent(Where.any().reference("order-4711"))}</pre>
  *
  * @param parameters the query parameters
  */
@@ -45,7 +45,17 @@ public record Where(JsonObject parameters) {
         return with("idempotencyKey", key);
     }
 
-    /** In this state. */
+    /** Sent payments and entries with exactly this reference. */
+public Where reference(String reference) {
+return with("reference", reference).withoutDefault();
+}
+
+/** Sent payments that have this text as their id, their idempotency key, their reference or their transaction. */
+public Where search(String text) {
+return with("search", text).withoutDefault();
+}
+
+/** In this state. */
     public Where state(PaymentState state) {
         return with("state", state.code());
     }
@@ -121,5 +131,10 @@ public record Where(JsonObject parameters) {
     /** Any parameter of the HTTP API. */
     public Where with(String parameter, Object value) {
         return new Where(parameters.with(parameter, Objects.requireNonNull(value, parameter)));
+    }
+
+    /** A list with a reference or a search covers all assets unless it names the coins. */
+    private Where withoutDefault() {
+        return parameters.has("asset") ? this : with("asset", "coins");
     }
 }

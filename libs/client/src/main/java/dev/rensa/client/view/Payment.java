@@ -1,5 +1,6 @@
 package dev.rensa.client.view;
 
+import dev.rensa.client.amount.Quantity;
 import dev.rensa.client.amount.Coins;
 import dev.rensa.client.json.JsonObject;
 import java.time.Instant;
@@ -29,12 +30,17 @@ public record Payment(JsonObject json) {
         return json.text("sender");
     }
 
-    /** The address that receives the coins. Operations name their own recipients. */
+    /** The address that gets the {@link #quantity}; without one, the sender. */
     public String recipient() {
         return json.text("recipient");
     }
 
-    /** The coins that it pays; zero if it has operations. */
+    /** What it pays, in the coin or in an asset. Empty for a hold, for several operations, and for those that pay nobody. */
+public Optional<Quantity> quantity() {
+return json.findText("quantity").map(quantity -> Quantity.of(quantity, json.text("symbol")));
+}
+
+/** The coins that it pays; zero if it has operations. */
     public Coins coins() {
         return Coins.ofMon(json.number("amount"));
     }
@@ -79,7 +85,22 @@ public record Payment(JsonObject json) {
         return json.findText("reason");
     }
 
-    /** The key of its request. */
+    /** The reference of its order. */
+public Optional<String> reference() {
+return json.findText("reference");
+}
+
+/** A text of its order's metadata. */
+public Optional<String> metadata(String name) {
+return json.findObject("metadata").flatMap(metadata -> metadata.findText(name));
+}
+
+/** The id under which the wallet logs its request. */
+public Optional<String> traceId() {
+return json.findText("traceId");
+}
+
+/** The key of its request. */
     public Optional<String> idempotencyKey() {
         return json.findText("idempotencyKey");
     }

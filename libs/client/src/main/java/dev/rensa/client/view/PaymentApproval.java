@@ -37,7 +37,17 @@ public record PaymentApproval(JsonObject json) {
         return json.findText("idempotencyKey");
     }
 
-    /** Who asked for the payment. */
+    /** The reference of its order. */
+public Optional<String> reference() {
+return json.findText("reference");
+}
+
+/** A text of its order's metadata. */
+public Optional<String> metadata(String name) {
+return json.findObject("metadata").flatMap(metadata -> metadata.findText(name));
+}
+
+/** Who asked for the payment. */
     public String requestedBy() {
         return json.text("requestedBy");
     }
