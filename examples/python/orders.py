@@ -1,7 +1,7 @@
 """Takes orders that a customer's wallet pays to a shop's wallet. docs/build/payments.md explains the steps.
 
-    orders.py take NUMBER COINS    stores an order, pays it, and waits for the webhook
-    orders.py reconcile DAY        compares the shop's statement of a day in UTC with the stored orders
+    orders.py take NUMBER QUANTITY SYMBOL    stores an order, pays it, and waits for the webhook `entry.final`
+    orders.py reconcile DAY                  compares the shop's entries of a day in UTC with the stored orders
 
 Variables: WALLET (the service's URL), APP_KEY, WEBHOOK_PORT, WEBHOOK_SECRET, and the wallet ids CUSTOMER and SHOP.
 """
@@ -21,7 +21,6 @@ from urllib.error import HTTPError
 from urllib.parse import urlencode
 from urllib.request import Request, urlopen
 
-MON_PER_COIN = 100_000_000
 ATTEMPTS = 8
 WAIT_SECONDS = 10
 WEBHOOK_WAIT_SECONDS = 180
@@ -29,7 +28,10 @@ MAX_WEBHOOK_AGE_SECONDS = 300
 MAX_WEBHOOK_BYTES = 65_536
 
 database = sqlite3.connect("orders.db", isolation_level=None)
-database.execute("CREATE TABLE IF NOT EXISTS orders (memo TEXT PRIMARY KEY, payer TEXT, mon INTEGER, paid_on TEXT)")
+database.execute(
+    "CREATE TABLE IF NOT EXISTS orders"
+    " (reference TEXT PRIMARY KEY, payer TEXT, quantity TEXT, symbol TEXT, paid_on TEXT)"
+)
 
 
 def refusal(problem, idempotency_key):
@@ -83,11 +85,25 @@ def is_authentic(headers, body):
     )
 
 
-def mark_paid(payment):
-    """Marks the order with this memo and amount as paid. A repeated event changes nothing."""
+def is_income(entry):
+    return entry["kind"] in ("payment", "transfer") and Decimal(entry["netQuantity"]) > 0
+
+
+def terms(entry):
+    """What an entry must have in common with its order. A payment from another wallet service has no reference."""
+    return entry.get("reference", "no reference"), plain(entry["netQuantity"]), entry["symbol"]
+
+
+def plain(quantity):
+    return f"{Decimal(quantity).normalize():f}"
+
+
+def mark_paid(entry):
+    """Marks the order with these terms as paid. A repeated event changes nothing."""
     database.execute(
-        "UPDATE orders SET paid_on = date(? / 1000, 'unixepoch') WHERE memo = ? AND mon = ? AND paid_on IS NULL",
-        (payment["blockAtMillis"], payment["memo"], payment["amount"]),
+        "UPDATE orders SET paid_on = date(? / 1000, 'unixepoch')"
+        " WHERE reference = ? AND quantity = ? AND symbol = ? AND paid_on IS NULL",
+        (entry["atMillis"], *terms(entry)),
     )
 
 
@@ -102,8 +118,9 @@ class Webhook(BaseHTTPRequestHandler):
             return
         event = json.loads(body)
         print("Webhook:", json.dumps(event, indent=2))
-        if event["type"] == "received.final" and event["data"]["walletId"] == os.environ["SHOP"]:
-            mark_paid(event["data"])
+        entry = event["data"]
+        if event["type"] == "entry.final" and entry["walletId"] == os.environ["SHOP"] and is_income(entry):
+            mark_paid(entry)
         self.send_response(204)
         self.end_headers()
 
@@ -111,38 +128,37 @@ class Webhook(BaseHTTPRequestHandler):
         """Only errors are logged."""
 
 
-def take(number, coins):
-    memo, mon = f"order {number}", Decimal(coins) * MON_PER_COIN
-    if mon <= 0 or mon != int(mon):
-        sys.exit("The amount must be positive, with at most eight decimals.")
+def take(number, quantity, symbol):
+    reference, quantity = f"order-{number}", plain(quantity)
     # The order is stored first, so that a run after a crash sends the same request from the same wallet.
-    order = (memo, os.environ["CUSTOMER"], int(mon))
-    database.execute("INSERT OR IGNORE INTO orders VALUES (?, ?, ?, NULL)", order)
-    if database.execute("SELECT memo, payer, mon FROM orders WHERE memo = ?", (memo,)).fetchone() != order:
+    order = (reference, os.environ["CUSTOMER"], quantity, symbol)
+    database.execute("INSERT OR IGNORE INTO orders VALUES (?, ?, ?, ?, NULL)", order)
+    if database.execute("SELECT * FROM orders WHERE reference = ?", (reference,)).fetchone()[:4] != order:
         sys.exit(f"Order {number} exists with another customer or amount.")
 
     # A real application serves its webhook all the time.
     with HTTPServer(("127.0.0.1", int(os.environ["WEBHOOK_PORT"])), Webhook) as server:
         shop = call(f"/wallets/{os.environ['SHOP']}")["address"]
-        pay(os.environ["CUSTOMER"], {"recipient": shop, "amount": int(mon), "memo": memo}, f"order-{number}")
+        payment = {"recipient": shop, "asset": symbol, "quantity": quantity, "reference": reference}
+        pay(os.environ["CUSTOMER"], payment, reference)
         print("The transfer is final.")
-        await_webhook(server, memo)
+        await_webhook(server, reference)
     print(f"Order {number} is paid.")
 
 
-def await_webhook(server, memo):
+def await_webhook(server, reference):
     server.timeout = 1
     deadline = time.monotonic() + WEBHOOK_WAIT_SECONDS
-    while database.execute("SELECT 1 FROM orders WHERE memo = ? AND paid_on IS NULL", (memo,)).fetchone():
+    while database.execute("SELECT 1 FROM orders WHERE reference = ? AND paid_on IS NULL", (reference,)).fetchone():
         if time.monotonic() > deadline:
             sys.exit("No webhook has arrived. GET /webhooks shows the result of the last attempt.")
         server.handle_request()
 
 
-def statement_pages(day):
+def entry_pages(day):
     query = {"from": day, "to": day}
     while True:
-        page = call(f"/wallets/{os.environ['SHOP']}/statement?{urlencode(query)}")
+        page = call(f"/wallets/{os.environ['SHOP']}/entries?{urlencode(query)}")
         yield page
         if "next" not in page:
             return
@@ -150,23 +166,22 @@ def statement_pages(day):
 
 
 def reconcile(day):
-    pages = list(statement_pages(day))
-    rows = [row for page in pages for row in page["rows"] if row["kind"] == "payment" and row["amount"] > 0]
-    received = Counter((row["memo"], row["amount"]) for row in rows)
-    ordered = Counter(database.execute("SELECT memo, mon FROM orders WHERE paid_on = ?", (day,)))
+    pages = list(entry_pages(day))
+    received = Counter(terms(entry) for page in pages for entry in page["entries"] if is_income(entry))
+    ordered = Counter(database.execute("SELECT reference, quantity, symbol FROM orders WHERE paid_on = ?", (day,)))
     for verdict, entries in (
         ("matches", received & ordered),
         ("only on the ledger", received - ordered),
         ("only in orders.db", ordered - received),
     ):
-        for memo, mon in entries.elements():
-            print(f"{memo}, {Decimal(mon) / MON_PER_COIN:f} coins: {verdict}")
-    print("The day is settled." if pages[-1]["settled"] else "The day is not settled yet.")
+        for reference, quantity, symbol in entries.elements():
+            print(f"{reference}, {quantity} {symbol}: {verdict}")
+    print("The day is settled." if all(page["settled"] for page in pages) else "The day is not settled yet.")
     sys.exit(0 if received == ordered else 1)
 
 
-if len(sys.argv) == 4 and sys.argv[1] == "take":
-    take(sys.argv[2], sys.argv[3])
+if len(sys.argv) == 5 and sys.argv[1] == "take":
+    take(*sys.argv[2:])
 elif len(sys.argv) == 3 and sys.argv[1] == "reconcile":
     reconcile(sys.argv[2])
 else:

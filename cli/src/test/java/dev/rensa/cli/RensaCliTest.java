@@ -1,6 +1,5 @@
 package dev.rensa.cli;
 
-import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rensa.cli.session.WalletSession;
@@ -25,6 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
 /** What the command line sends and says. The tutorial's test runs it against real services. */
@@ -370,29 +370,34 @@ class RensaCliTest {
     }
 
     @ParameterizedTest
-@ValueSource(strings = {"RNS", "POINT"})
-void shouldPayAnythingByOneRouteWithItsNote(String symbol) {
-wallet.on(TRANSFERS, PAYMENT.formatted("final"));
+    @ValueSource(strings = {"RNS", "POINT"})
+    void shouldPayAnythingByOneRouteWithItsNote(String symbol) {
+        wallet.on(TRANSFERS, PAYMENT.formatted("final"));
 
-run("pay 2 " + symbol + " --from cafe --to hanako --reference order-1 --metadata room=12");
+        run("pay 2 " + symbol + " --from cafe --to hanako --reference order-1 --metadata room=12");
 
-JsonObject body = wallet.sent.getFirst().body();
-assertThat(wallet.sent.getFirst().target()).isEqualTo(TRANSFERS);
-assertThat(body.text("reference")).isEqualTo("order-1");
-assertThat(body.object("metadata").text("room")).isEqualTo("12");
-}
+        JsonObject body = wallet.sent.getFirst().body();
+        assertThat(wallet.sent.getFirst().target()).isEqualTo(TRANSFERS);
+        assertThat(body.text("reference")).isEqualTo("order-1");
+        assertThat(body.object("metadata").text("room")).isEqualTo("12");
+    }
 
-@Test
-void shouldShowAPaymentByItsReference() {
-String payment = "{'id':'p1','state':'final','sender':'rns1pcafe','recipient':'rns1pcafe','amount':1,'coins':'1','fee':0,"
-+ "'memo':'','kind':'payment','reference':'order-1','metadata':{'room':'12'}}";
-wallet.on("GET /transfers?asset=all&search=order-1&limit=5", "{'transfers':[" + payment + "]}").on("GET /transfers/p1", payment);
+    @Test
+    void shouldShowAPaymentByItsReference() {
+        String payment =
+                "{'id':'p1','state':'final','sender':'rns1pcafe','recipient':'rns1pcafe','amount':1,'coins':'1','fee':0,"
+                        + "'memo':'','kind':'payment','reference':'order-1','metadata':{'room':'12'}}";
+        wallet.on("GET /transfers?asset=all&search=order-1&limit=5", "{'transfers':[" + payment + "]}")
+                .on("GET /transfers/p1", payment)
+                .on("GET /names", "{'wallets':[]}");
 
-assertThat(run("payment show order-1").out()).contains("Payment p1 is final").containsPattern("room +12");
-}
+        assertThat(run("payment show order-1").out())
+                .contains("Payment p1 is final")
+                .containsPattern("room +12");
+    }
 
-@Test
-void shouldNotAskForARedemptionToBePaidBack() {
+    @Test
+    void shouldNotAskForARedemptionToBePaidBack() {
         wallet.on("GET /transfers/p1", "{'id':'p1','state':'final','operations':[{'kind':'redeem'}]}");
 
         assertThat(run("payment cancel p1").err()).contains("Only the issuer");

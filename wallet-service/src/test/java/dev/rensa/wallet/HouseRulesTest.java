@@ -50,7 +50,7 @@ class HouseRulesTest extends PackageRules {
             Map.entry("problem", Set.of()),
             Map.entry("key", Set.of()),
             Map.entry("access", Set.of("problem")),
-            Map.entry("policy", Set.of("problem", "asset")),
+            Map.entry("policy", Set.of("problem", "asset", "transfer")),
             Map.entry("sheet", Set.of()),
             Map.entry("asset", Set.of()),
             Map.entry("node", Set.of("asset")),

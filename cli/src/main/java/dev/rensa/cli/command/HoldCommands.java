@@ -288,9 +288,9 @@ public final class HoldCommands {
         int account;
 
         @Mixin
-NoteOptions note = new NoteOptions();
+        NoteOptions note = new NoteOptions();
 
-void place(HoldOptions terms, Function<NewHold, NewHold> withPrice, Sending sending) {
+        void place(HoldOptions terms, Function<NewHold, NewHold> withPrice, Sending sending) {
             WalletSession session = sending.session();
             RensaWallet payer = sending.payer(from);
             NewHold hold = withPrice.apply(terms.hold(session.names().address(to), symbols(session)));
@@ -313,12 +313,14 @@ void place(HoldOptions terms, Function<NewHold, NewHold> withPrice, Sending send
         int account;
 
         @Mixin
-NoteOptions note = new NoteOptions();
+        NoteOptions note = new NoteOptions();
 
-String id() { return checked(holdId); }
+        String id() {
+            return checked(holdId);
+        }
 
-PaymentOrder complete(PaymentOrder order) {
-return note.addTo(order).account(account);
-}
+        PaymentOrder complete(PaymentOrder order) {
+            return note.addTo(order).account(account);
+        }
     }
 }

@@ -37,9 +37,17 @@ public final class IssuerCommands {
             @Option(names = "--to", required = true, paramLabel = "NAME", description = PayCommands.PARTY) String to,
             @Mixin LastDayOption lastDay,
             @Option(names = "--memo", defaultValue = "", paramLabel = "TEXT", description = PayCommands.MEMO)
-                    String memo, @Mixin NoteOptions note, @Mixin Sending sending) { WalletSession session = sending.session(); Asset asset = session.asset(symbol); Quantity quantity = WalletSession.quantity(amount, asset); RensaWallet issuer = sending.issuer(asset); Payment payment = sending.send( note.addTo(issuer.perform(lastDay.issue(quantity, session.names().address(to))))
-                        .memo(memo)
-                        .account(asset.issuerAccount()));
+                    String memo,
+            @Mixin NoteOptions note,
+            @Mixin Sending sending) {
+        WalletSession session = sending.session();
+        Asset asset = session.asset(symbol);
+        Quantity quantity = WalletSession.quantity(amount, asset);
+        RensaWallet issuer = sending.issuer(asset);
+        Payment payment = sending.send(note.addTo(
+                        issuer.perform(lastDay.issue(quantity, session.names().address(to))))
+                .memo(memo)
+                .account(asset.issuerAccount()));
         String validity = payment.operations().stream()
                 .filter(operation -> operation.kind().equals("issue"))
                 .flatMap(operation -> operation.lastDay().stream())

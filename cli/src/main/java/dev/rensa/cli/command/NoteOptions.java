@@ -8,7 +8,10 @@ import picocli.CommandLine.Option;
 
 /** The user's own data of a payment, which stays in the wallet service. */
 final class NoteOptions {
-    @Option(names = "--reference", paramLabel = "TEXT", description = "your private name for it, such as an order number")
+    @Option(
+            names = "--reference",
+            paramLabel = "TEXT",
+            description = "your private name for it, such as an order number")
     @Nullable
     String reference;
 

@@ -50,7 +50,9 @@ public final class PayCommands {
             @Option(names = "--from", required = true, paramLabel = "WALLET", description = "who pays") String from,
             @Option(names = "--to", required = true, paramLabel = "NAME", description = PARTY) String to,
             @Option(names = "--memo", defaultValue = "", paramLabel = "TEXT", description = MEMO) String memo,
-            @Option(names = "--account", paramLabel = "N", description = ACCOUNT) int account, @Mixin NoteOptions note, @Mixin Sending sending) {
+            @Option(names = "--account", paramLabel = "N", description = ACCOUNT) int account,
+            @Mixin NoteOptions note,
+            @Mixin Sending sending) {
         WalletSession session = sending.session();
         RensaWallet payer = sending.payer(from);
         String recipient = session.names().address(to);
@@ -60,7 +62,9 @@ public final class PayCommands {
                 : WalletSession.quantity(amount, session.asset(symbol));
         PaymentOrder order = isCoin ? payer.pay(Coins.of(amount), recipient) : payer.pay(quantity, recipient);
         session.intends(new Intent.Spend(payer, isCoin ? null : quantity.asset()));
-        sending.perform(note.addTo(order).memo(memo).account(account), from + " pays " + Display.amount(quantity) + " to " + to);
+        sending.perform(
+                note.addTo(order).memo(memo).account(account),
+                from + " pays " + Display.amount(quantity) + " to " + to);
     }
 
     @Command(
@@ -80,7 +84,9 @@ public final class PayCommands {
             @Option(names = "--at", required = true, paramLabel = "NAME", description = "the shop: " + PARTY)
                     String shop,
             @Option(names = "--memo", defaultValue = "", paramLabel = "TEXT", description = MEMO) String memo,
-            @Option(names = "--account", paramLabel = "N", description = ACCOUNT) int account, @Mixin NoteOptions note, @Mixin Sending sending) {
+            @Option(names = "--account", paramLabel = "N", description = ACCOUNT) int account,
+            @Mixin NoteOptions note,
+            @Mixin Sending sending) {
         if (words.size() % 2 != 0) {
             throw CommandFailure.usage("Each amount needs the symbol of its asset, such as 120 POINT.");
         }

@@ -1,10 +1,5 @@
 package dev.rensa.cli.command;
 
-import java.util.stream.Collectors;
-import java.util.Optional;
-import java.util.List;
-import dev.rensa.client.request.Where;
-import dev.rensa.client.error.RefusalException;
 import dev.rensa.cli.session.WalletSession;
 import dev.rensa.cli.terminal.CommandFailure;
 import dev.rensa.cli.terminal.Display;
@@ -14,9 +9,14 @@ import dev.rensa.cli.terminal.TextTable;
 import dev.rensa.client.PaymentJournal;
 import dev.rensa.client.error.NotFinalException;
 import dev.rensa.client.error.PaymentFailedException;
+import dev.rensa.client.error.RefusalException;
+import dev.rensa.client.request.Where;
 import dev.rensa.client.view.OperationDetails;
 import dev.rensa.client.view.Payment;
 import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -32,30 +32,40 @@ public final class PaymentCommands {
 
     private static final int MAX_NAMED = 5;
 
-private PaymentCommands() {}
+    private PaymentCommands() {}
 
-    @Command(name = "show", description = "Show a payment and its state.", footer = {"payment show ID", "payment show order-4711"})
-static void show(@Parameters(paramLabel = "ID", description = ID + ", or its idempotency key, reference or transaction") String name, @Mixin WalletSession session) {
-PaymentJournal payments = session.rensa().payments();
-Payment payment;
-try {
-payment = payments.get(name);
-} catch (RefusalException e) {
-if (e.status() != 404) {
-throw e;
-}
-payment = payments.get(onlyMatch(name, session).orElseThrow(() -> e).id());
-}
-describe(payment, session);
-}
+    @Command(
+            name = "show",
+            description = "Show a payment and its state.",
+            footer = {"payment show ID", "payment show order-4711"})
+    static void show(
+            @Parameters(paramLabel = "ID", description = ID + ", or its idempotency key, reference or transaction")
+                    String name,
+            @Mixin WalletSession session) {
+        PaymentJournal payments = session.rensa().payments();
+        Payment payment;
+        try {
+            payment = payments.get(name);
+        } catch (RefusalException e) {
+            if (e.status() != 404) {
+                throw e;
+            }
+            payment = payments.get(onlyMatch(name, session).orElseThrow(() -> e).id());
+        }
+        describe(payment, session);
+    }
 
-private static Optional<Payment> onlyMatch(String name, WalletSession session) {
-List<Payment> found = session.rensa().payments().sent(Where.any().search(name).pageSize(MAX_NAMED)).items();
-if (found.size() > 1) {
-throw CommandFailure.usage("Several payments have this name. Give one of their ids, such as " + found.stream().map(Payment::id).collect(Collectors.joining(", ")) + ".");
-}
-return found.stream().findFirst();
-}
+    private static Optional<Payment> onlyMatch(String name, WalletSession session) {
+        List<Payment> found = session.rensa()
+                .payments()
+                .sent(Where.any().search(name).pageSize(MAX_NAMED))
+                .items();
+        if (found.size() > 1) {
+            throw CommandFailure.usage("Several payments have this name. Give one of their ids, such as "
+                    + found.stream().map(Payment::id).collect(Collectors.joining(", ")) + ".");
+        }
+        return found.stream().findFirst();
+    }
 
     @Command(name = "wait", description = "Wait until a payment is final.", footer = "payment wait ID")
     static void await(
@@ -153,9 +163,11 @@ return found.stream().findFirst();
         payment.reason().ifPresent(reason -> table.row("reason", reason));
         payment.idempotencyKey().ifPresent(key -> table.row("idempotency key", key));
         payment.reference().ifPresent(reference -> table.row("reference", reference));
-payment.json().findObject("metadata").ifPresent(metadata -> metadata.names().forEach(name -> table.row("  " + name, metadata.text(name))));
-payment.traceId().ifPresent(id -> table.row("trace", id));
-payment.transactionId().ifPresent(id -> table.row("transaction", id));
+        payment.json()
+                .findObject("metadata")
+                .ifPresent(metadata -> metadata.names().forEach(name -> table.row("  " + name, metadata.text(name))));
+        payment.traceId().ifPresent(id -> table.row("trace", id));
+        payment.transactionId().ifPresent(id -> table.row("transaction", id));
         payment.height().ifPresent(height -> table.row("block", height));
         terminal.say("Payment " + payment.id() + " is " + payment.state().code() + ".");
         terminal.say(table);

@@ -1,6 +1,5 @@
 package dev.rensa.client;
 
-import java.util.Objects;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import com.google.errorprone.annotations.CheckReturnValue;
 import dev.rensa.client.amount.Coins;
@@ -18,6 +17,7 @@ import dev.rensa.client.view.Payment;
 import dev.rensa.client.view.PaymentApproval;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Objects;
 
 /**
  * A payment that is ready to be sent. Nothing happens before {@link #send()} or {@link #sendAndWait()}.
@@ -51,19 +51,21 @@ public final class PaymentOrder {
     }
 
     /**
- * Your own name for the payment, such as an order number, of up to 128 characters. It stays in the wallet service, whose
- * payments, entries and events show it. A repeated order must have the same.
- */
-public PaymentOrder reference(String reference) {
-return with("reference", reference);
-}
+     * Your own name for the payment, such as an order number, of up to 128 characters. It stays in the wallet service, whose
+     * payments, entries and events show it. A repeated order must have the same.
+     */
+    public PaymentOrder reference(String reference) {
+        return with("reference", reference);
+    }
 
-/** One of up to 10 further texts of up to 200 characters, which stay private like the {@link #reference}. */
-public PaymentOrder metadata(String name, String value) {
-return with("metadata", body.findObject("metadata").orElse(JsonObject.EMPTY).with(name, Objects.requireNonNull(value, name)));
-}
+    /** One of up to 10 further texts of up to 200 characters, which stay private like the {@link #reference}. */
+    public PaymentOrder metadata(String name, String value) {
+        return with(
+                "metadata",
+                body.findObject("metadata").orElse(JsonObject.EMPTY).with(name, Objects.requireNonNull(value, name)));
+    }
 
-/** The index of the paying account. The default is 0. */
+    /** The index of the paying account. The default is 0. */
     public PaymentOrder account(int index) {
         return with("account", index);
     }

@@ -178,9 +178,12 @@ public final class RensaWallet {
     }
 
     /** Pays an address in a transferable asset, or in the coin if the quantity has its symbol. */
-public PaymentOrder pay(Quantity quantity, String recipient) {
-JsonObject body = JsonObject.EMPTY.with("recipient", recipient).with("asset", quantity.asset()).with("quantity", quantity.value().toPlainString());
-return new PaymentOrder(calls, post("transfers"), body);
+    public PaymentOrder pay(Quantity quantity, String recipient) {
+        JsonObject body = JsonObject.EMPTY
+                .with("recipient", recipient)
+                .with("asset", quantity.asset())
+                .with("quantity", quantity.value().toPlainString());
+        return new PaymentOrder(calls, post("transfers"), body);
     }
 
     /** See {@link Operation#define}. */

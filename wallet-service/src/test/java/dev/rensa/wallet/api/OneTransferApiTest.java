@@ -1,7 +1,5 @@
 package dev.rensa.wallet.api;
 
-import dev.rensa.protocol.api.standstill.StandstillCode;
-import dev.rensa.protocol.api.standstill.StandstillView;
 import static dev.rensa.wallet.fixture.WalletSteps.address;
 import static io.restassured.RestAssured.given;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -9,6 +7,8 @@ import static org.hamcrest.Matchers.equalTo;
 import static org.hamcrest.Matchers.nullValue;
 
 import dev.rensa.protocol.address.Address;
+import dev.rensa.protocol.api.standstill.StandstillCode;
+import dev.rensa.protocol.api.standstill.StandstillView;
 import dev.rensa.protocol.money.Amount;
 import dev.rensa.wallet.api.event.EventPresenter;
 import dev.rensa.wallet.api.event.EventViews;
@@ -47,7 +47,7 @@ class OneTransferApiTest {
     private static final String NOTE = "'reference':'予約 4711','metadata':{'room':'12'}";
 
     FakeChain chain;
-FakeNetwork network;
+    FakeNetwork network;
 
     @Inject
     TransferFeed feed;
@@ -92,7 +92,10 @@ FakeNetwork network;
 
         assertThat(paid.<String, Object>getMap(""))
                 .containsAllEntriesOf(Map.of(
-                        "symbol", asset, "quantity", "1.5",
+                        "symbol",
+                        asset,
+                        "quantity",
+                        "1.5",
                         "recipient",
                         address(hotel),
                         "validUntilMillis",
@@ -273,28 +276,33 @@ FakeNetwork network;
     }
 
     @ParameterizedTest
-@ValueSource(booleans = {true, false})
-void shouldSayWhyAPaymentWaitsAndWhyItHasEnded(boolean ofCoin) {
-String id = pay("k", asset(ofCoin), "'quantity':'1'").extract().path("id");
-String path = "/transfers/" + id;
-Rounds.await().until(() -> get(path).getString("state").equals("submitted"));
+    @ValueSource(booleans = {true, false})
+    void shouldSayWhyAPaymentWaitsAndWhyItHasEnded(boolean ofCoin) {
+        String id = pay("k", asset(ofCoin), "'quantity':'1'").extract().path("id");
+        String path = "/transfers/" + id;
+        Rounds.await().until(() -> get(path).getString("state").equals("submitted"));
 
-network.setStandstill(StandstillView.of(StandstillCode.VALIDATORS_MISSING, "One is missing."));
-try {
-Rounds.await().until(() -> "standstill".equals(get(path).getString("reasonCode")));
-} finally {
-network.setStandstill(null);
-}
-Rounds.await().until(() -> get(path).getString("reasonCode") == null);
-post(guest, "transfers/" + id + "/cancel", null, "").statusCode(202);
-Rounds.await().until(() -> get(path).getBoolean("cancelling") && get(path).getString("state").equals("submitted"));
-Rounds.await().until(() -> { chain.mine(); return get(path).getString("state").equals("replaced"); });
+        network.setStandstill(StandstillView.of(StandstillCode.VALIDATORS_MISSING, "One is missing."));
+        try {
+            Rounds.await().until(() -> "standstill".equals(get(path).getString("reasonCode")));
+        } finally {
+            network.setStandstill(null);
+        }
+        Rounds.await().until(() -> get(path).getString("reasonCode") == null);
+        post(guest, "transfers/" + id + "/cancel", null, "").statusCode(202);
+        Rounds.await()
+                .until(() -> get(path).getBoolean("cancelling")
+                        && get(path).getString("state").equals("submitted"));
+        Rounds.await().until(() -> {
+            chain.mine();
+            return get(path).getString("state").equals("replaced");
+        });
 
-assertThat(lastEvent(id).reasonCode()).isEqualTo("cancelled");
-}
+        assertThat(lastEvent(id).reasonCode()).isEqualTo("cancelled");
+    }
 
-@Test
-void shouldPayNoCoinsIfTheAssetIsForgotten() {
+    @Test
+    void shouldPayNoCoinsIfTheAssetIsForgotten() {
         post(guest, "transfers", "k", "'recipient':'" + address(hotel) + "','quantity':'1'")
                 .statusCode(400);
     }

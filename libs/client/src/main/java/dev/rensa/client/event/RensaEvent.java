@@ -84,16 +84,16 @@ public record RensaEvent(String id, JsonObject json) {
     }
 
     /** The reference of the order behind a sent payment or an entry. */
-public Optional<String> reference() {
-return json.findText("reference");
-}
+    public Optional<String> reference() {
+        return json.findText("reference");
+    }
 
-/** A text of the metadata of the order behind a sent payment or an entry. */
-public Optional<String> metadata(String name) {
-return json.findObject("metadata").flatMap(metadata -> metadata.findText(name));
-}
+    /** A text of the metadata of the order behind a sent payment or an entry. */
+    public Optional<String> metadata(String name) {
+        return json.findObject("metadata").flatMap(metadata -> metadata.findText(name));
+    }
 
-/** The key of the request, for a payment that a wallet sent. */
+    /** The key of the request, for a payment that a wallet sent. */
     public Optional<String> idempotencyKey() {
         return json.findText("idempotencyKey");
     }

@@ -37,11 +37,11 @@ public final class PayoutEntry {
     }
 
     /** For coins: your own name for this line, which stays in the wallet service. */
-public PayoutEntry reference(String reference) {
-return new PayoutEntry(json.with("reference", reference), asset);
-}
+    public PayoutEntry reference(String reference) {
+        return new PayoutEntry(json.with("reference", reference), asset);
+    }
 
-/** For an issue: an expiry date instead of the payout's. */
+    /** For an issue: an expiry date instead of the payout's. */
     public PayoutEntry lastDay(LocalDate lastDay) {
         return new PayoutEntry(json.with("lastDay", lastDay.toString()), asset);
     }

@@ -46,16 +46,16 @@ public record Where(JsonObject parameters) {
     }
 
     /** Sent payments and entries with exactly this reference. */
-public Where reference(String reference) {
-return with("reference", reference).withoutDefault();
-}
+    public Where reference(String reference) {
+        return with("reference", reference).withoutDefault();
+    }
 
-/** Sent payments that have this text as their id, their idempotency key, their reference or their transaction. */
-public Where search(String text) {
-return with("search", text).withoutDefault();
-}
+    /** Sent payments that have this text as their id, their idempotency key, their reference or their transaction. */
+    public Where search(String text) {
+        return with("search", text).withoutDefault();
+    }
 
-/** In this state. */
+    /** In this state. */
     public Where state(PaymentState state) {
         return with("state", state.code());
     }

@@ -1,7 +1,7 @@
 package dev.rensa.client.view;
 
-import dev.rensa.client.amount.Quantity;
 import dev.rensa.client.amount.Coins;
+import dev.rensa.client.amount.Quantity;
 import dev.rensa.client.json.JsonObject;
 import java.time.Instant;
 import java.util.List;
@@ -36,11 +36,11 @@ public record Payment(JsonObject json) {
     }
 
     /** What it pays, in the coin or in an asset. Empty for a hold, for several operations, and for those that pay nobody. */
-public Optional<Quantity> quantity() {
-return json.findText("quantity").map(quantity -> Quantity.of(quantity, json.text("symbol")));
-}
+    public Optional<Quantity> quantity() {
+        return json.findText("quantity").map(quantity -> Quantity.of(quantity, json.text("symbol")));
+    }
 
-/** The coins that it pays; zero if it has operations. */
+    /** The coins that it pays; zero if it has operations. */
     public Coins coins() {
         return Coins.ofMon(json.number("amount"));
     }
@@ -86,21 +86,21 @@ return json.findText("quantity").map(quantity -> Quantity.of(quantity, json.text
     }
 
     /** The reference of its order. */
-public Optional<String> reference() {
-return json.findText("reference");
-}
+    public Optional<String> reference() {
+        return json.findText("reference");
+    }
 
-/** A text of its order's metadata. */
-public Optional<String> metadata(String name) {
-return json.findObject("metadata").flatMap(metadata -> metadata.findText(name));
-}
+    /** A text of its order's metadata. */
+    public Optional<String> metadata(String name) {
+        return json.findObject("metadata").flatMap(metadata -> metadata.findText(name));
+    }
 
-/** The id under which the wallet logs its request. */
-public Optional<String> traceId() {
-return json.findText("traceId");
-}
+    /** The id under which the wallet logs its request. */
+    public Optional<String> traceId() {
+        return json.findText("traceId");
+    }
 
-/** The key of its request. */
+    /** The key of its request. */
     public Optional<String> idempotencyKey() {
         return json.findText("idempotencyKey");
     }

@@ -38,16 +38,16 @@ public record PaymentApproval(JsonObject json) {
     }
 
     /** The reference of its order. */
-public Optional<String> reference() {
-return json.findText("reference");
-}
+    public Optional<String> reference() {
+        return json.findText("reference");
+    }
 
-/** A text of its order's metadata. */
-public Optional<String> metadata(String name) {
-return json.findObject("metadata").flatMap(metadata -> metadata.findText(name));
-}
+    /** A text of its order's metadata. */
+    public Optional<String> metadata(String name) {
+        return json.findObject("metadata").flatMap(metadata -> metadata.findText(name));
+    }
 
-/** Who asked for the payment. */
+    /** Who asked for the payment. */
     public String requestedBy() {
         return json.text("requestedBy");
     }

@@ -57,7 +57,8 @@ public record Problem(
      * @param limit the limit that the payment would exceed
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
-    public record Figures(String symbol,
+    public record Figures(
+            String symbol,
             String needed,
             @Nullable String available,
             @Nullable String limit) {}

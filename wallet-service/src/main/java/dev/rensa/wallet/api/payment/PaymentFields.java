@@ -21,7 +21,8 @@ import org.jspecify.annotations.Nullable;
  */
 public record PaymentFields(
         String recipient,
-        @Nullable String symbol, @Nullable String asset,
+        @Nullable String symbol,
+        @Nullable String asset,
         @Nullable String quantity,
         Amount coins) {
     /** The operations that give an amount to their recipient. */

@@ -80,8 +80,7 @@ public final class TransferPresenter {
 
     OperationPresenter.@Nullable Shown operations(Transfer transfer) {
         return transfer.order() instanceof Order.Assets assets
-                ? new OperationPresenter(
-                                presenter.prefix(), presenter.coinName(), transfer.sender(), transfer.sender())
+                ? new OperationPresenter(presenter.prefix(), presenter.coinName(), transfer.sender(), transfer.sender())
                         .show(
                                 assets.operations(),
                                 transfer.paidOperations(),
@@ -140,7 +139,8 @@ public final class TransferPresenter {
                 shown == null ? null : shown.operations(),
                 shown == null ? null : shown.leftOut(),
                 blockAtMillis,
-                fields.symbol(), fields.asset(),
+                fields.symbol(),
+                fields.asset(),
                 fields.quantity(),
                 note.reference(),
                 note.metadataIfAny(),

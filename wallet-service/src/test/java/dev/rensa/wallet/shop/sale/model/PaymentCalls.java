@@ -1,6 +1,5 @@
 package dev.rensa.wallet.shop.sale.model;
 
-import dev.rensa.wallet.transfer.RequestNote;
 import dev.rensa.protocol.asset.AssetDefinition;
 import dev.rensa.protocol.asset.Day;
 import dev.rensa.protocol.crypto.BlockHash;
@@ -31,6 +30,7 @@ import dev.rensa.wallet.store.JdbcChainStore;
 import dev.rensa.wallet.store.JdbcPayoutStore;
 import dev.rensa.wallet.store.JdbcValidityStore;
 import dev.rensa.wallet.store.JdbcWalletStore;
+import dev.rensa.wallet.transfer.RequestNote;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.writer.WriterReplies;
 import java.time.Clock;
