@@ -57,6 +57,11 @@ public record EntryNotice(
     }
 
     @Override
+    public @Nullable String traceId() {
+        return request == null ? null : request.note().traceId();
+    }
+
+    @Override
     public String name() {
         return isReversal ? entry.id() + "-reversed" : entry.id();
     }

@@ -1,5 +1,7 @@
 package dev.rensa.wallet.transfer;
 
+import org.jspecify.annotations.Nullable;
+
 /** An immutable event for streams and webhooks. */
 public sealed interface Notice permits TransferNotice, ReceivedNotice, DivergenceNotice, EntryNotice {
 
@@ -18,4 +20,9 @@ public sealed interface Notice permits TransferNotice, ReceivedNotice, Divergenc
 
     /** An id that follows from what happened. It is the same if the wallet forgets the event and notices it again. */
     String name();
+
+    /** The trace of the request that has caused it, if the event names one. */
+    default @Nullable String traceId() {
+        return null;
+    }
 }

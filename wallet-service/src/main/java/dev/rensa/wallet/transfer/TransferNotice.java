@@ -44,6 +44,11 @@ public record TransferNotice(
     }
 
     @Override
+    public @Nullable String traceId() {
+        return note.traceId();
+    }
+
+    @Override
     public long atMillis() {
         return event.atMillis();
     }

@@ -5,6 +5,7 @@ import dev.rensa.service.progress.Dependency;
 import dev.rensa.service.progress.Progress;
 import dev.rensa.service.progress.Task;
 import dev.rensa.service.progress.Wait;
+import dev.rensa.service.trace.TraceIds;
 import dev.rensa.wallet.key.SealedTexts;
 import dev.rensa.wallet.key.VaultException;
 import dev.rensa.wallet.key.VaultLockedException;
@@ -139,7 +140,7 @@ public final class Dispatcher {
         Target target = targetOf(webhook)
                 .orElseThrow(() -> new VaultException("webhook " + webhook.id() + " has no secret any more"));
         try {
-            return sender.send(webhook, secret(webhook, target), "test-" + clock.millis(), body)
+            return sender.send(webhook, secret(webhook, target), "test-" + clock.millis(), body, TraceIds.current())
                     .text();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -295,7 +296,12 @@ public final class Dispatcher {
                 .findFirst();
         return notice.isEmpty()
                 ? new Sender.Result("the event no longer exists")
-                : sender.send(webhook, secret, notice.get().name(), bodies.apply(notice.get()));
+                : sender.send(
+                        webhook,
+                        secret,
+                        notice.get().name(),
+                        bodies.apply(notice.get()),
+                        notice.get().traceId());
     }
 
     private Delivery afterFailure(Delivery delivery, Sender.Result result) {

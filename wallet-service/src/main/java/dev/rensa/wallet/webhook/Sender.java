@@ -1,6 +1,7 @@
 package dev.rensa.wallet.webhook;
 
 import dev.rensa.service.node.NodeSources;
+import dev.rensa.service.trace.TraceIds;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.ConnectException;
@@ -19,6 +20,7 @@ import java.time.Instant;
 import java.time.format.DateTimeFormatter;
 import java.util.Optional;
 import javax.net.ssl.SSLException;
+import org.jspecify.annotations.Nullable;
 
 /** Sends one signed request. It follows no redirects and never reads the body of the response. */
 public final class Sender implements AutoCloseable {
@@ -72,13 +74,14 @@ public final class Sender implements AutoCloseable {
         }
     }
 
-    Result send(Webhook webhook, WebhookSecret secret, String id, byte[] body) throws InterruptedException {
+    Result send(Webhook webhook, WebhookSecret secret, String id, byte[] body, @Nullable String traceId)
+            throws InterruptedException {
         if (!hosts.allows(webhook.url())) {
             return new Result("its host is not among rensa.wallet.webhooks.allowed-hosts");
         }
         try {
             HttpResponse<InputStream> answer =
-                    client.send(request(webhook, secret, id, body), HttpResponse.BodyHandlers.ofInputStream());
+                    client.send(request(webhook, secret, id, body, traceId), HttpResponse.BodyHandlers.ofInputStream());
             answer.body().close();
             int status = answer.statusCode();
             return status >= 200 && status < 300
@@ -131,11 +134,14 @@ public final class Sender implements AutoCloseable {
         }
     }
 
-    private HttpRequest request(Webhook webhook, WebhookSecret secret, String id, byte[] body)
+    private HttpRequest request(Webhook webhook, WebhookSecret secret, String id, byte[] body, @Nullable String traceId)
             throws UnknownHostException {
         long timestamp = clock.millis() / 1000;
-        return HttpRequest.newBuilder(WebhookHost.callable(webhook.url(), resolver))
-                .timeout(timeout)
+        HttpRequest.Builder request = HttpRequest.newBuilder(WebhookHost.callable(webhook.url(), resolver));
+        if (traceId != null) {
+            request.header(TraceIds.TRACEPARENT, TraceIds.traceparent(traceId));
+        }
+        return request.timeout(timeout)
                 .header("Content-Type", "application/json")
                 .header("User-Agent", "rensa-wallet")
                 .header("webhook-id", id)

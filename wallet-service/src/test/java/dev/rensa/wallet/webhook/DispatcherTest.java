@@ -24,7 +24,11 @@ import dev.rensa.wallet.store.WalletDatabase;
 import dev.rensa.wallet.transfer.Acceptance;
 import dev.rensa.wallet.transfer.Notice;
 import dev.rensa.wallet.transfer.NoticeType;
+import dev.rensa.wallet.transfer.RequestNote;
+import dev.rensa.wallet.transfer.TestOrders;
 import dev.rensa.wallet.transfer.TransferFeed;
+import dev.rensa.wallet.transfer.TransferRequest;
+import dev.rensa.wallet.transfer.writer.WriterReplies;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
@@ -107,6 +111,31 @@ class DispatcherTest {
     }
 
     @Test
+    void shouldPassOnTheTraceOfATransferThatHasOne() {
+        String trace = "4bf92f3577b34da6a3ce929d0e0e4736";
+        create(NoticeType.named("transfer.final"));
+        var faucet = bench.faucet();
+        String hash = "ab".repeat(32);
+        TransferRequest traced = new TransferRequest(
+                        bench.nodes().requireNetwork().hash(),
+                        faucet,
+                        TestOrders.coins(RECIPIENT, 5),
+                        "key",
+                        hash,
+                        "me")
+                .with(new RequestNote(null, Map.of(), trace), hash);
+        WriterReplies.await(bench.engine().writer().accept(traced, bench.account(faucet.key())));
+        pay(1);
+
+        tellUntil(dispatcher(store), () -> receiver.messages().size() == 2);
+
+        assertThat(receiver.messages())
+                .satisfiesExactlyInAnyOrder(
+                        first -> assertThat(first.traceparent()).matches("00-" + trace + "-[0-9a-f]{16}-01"),
+                        second -> assertThat(second.traceparent()).isNull());
+    }
+
+    @Test
     void shouldTellEveryStepInOrderAndSigned() throws Exception {
         Webhooks.Created created = create(NoticeType.named("transfer"));
         pay(60);
@@ -147,7 +176,8 @@ class DispatcherTest {
 
         try (Sender compose =
                 new Sender(HttpClient.newBuilder(), new HostRule(Set.of("my_app")), Patience.BOUND, clock, resolver)) {
-            Sender.Result result = compose.send(webhooks.list().getFirst(), created.secret(), "id", new byte[] {'1'});
+            Sender.Result result =
+                    compose.send(webhooks.list().getFirst(), created.secret(), "id", new byte[] {'1'}, null);
 
             assertThat(result.text()).isEqualTo(Webhook.Attempt.TAKEN);
             assertThat(receiver.messages()).hasSize(1);
@@ -234,7 +264,7 @@ class DispatcherTest {
 
         for (String value : List.of("7", inAMinute, "9".repeat(30), "Sun, 06 Nov 1994 08:49:37 GMT", "-5", "soon")) {
             receiver.setRetryAfter(value);
-            Sender.Result result = sender.send(created.webhook(), created.secret(), "id", new byte[0]);
+            Sender.Result result = sender.send(created.webhook(), created.secret(), "id", new byte[0], null);
             seconds.add(Math.ceilDiv(result.pauseMillis(), 1000));
         }
 
