@@ -25,6 +25,8 @@ public class V102__entries extends StatementMigration {
                 "CREATE INDEX book_entry_by_event ON book_entry (event) WHERE event IS NOT NULL",
                 "CREATE INDEX book_entry_by_transaction ON book_entry (substr(transaction_id, 1, 4))"
                         + " WHERE transaction_id IS NOT NULL",
+                "CREATE INDEX book_entry_by_counterparty ON book_entry (substr(counterparty, 1, 4), place)"
+                        + " WHERE counterparty IS NOT NULL",
                 "CREATE INDEX book_entry_by_memo ON book_entry (memo, place) WHERE memo <> ''",
                 "CREATE INDEX book_entry_by_marked_memo ON book_entry (" + dialect.bytewise("memo")
                         + ") WHERE kind >= 7 AND kind <= 11"

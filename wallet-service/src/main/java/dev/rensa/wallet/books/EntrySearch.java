@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * Finds the entries of a filter, the newest first. For example, for {@code memo=rent&kind=payment}:
  *
  * <ol>
- *   <li>The most selective index gives the places of the next candidates. Here it is that of the memo.
+ *   <li>The most selective index gives the places of the next candidates. Here only the memo has one.
  *   <li>Their rows are read, and merged with the expiries of the same time if the filter can accept those.
  *   <li>The filter tests each entry, whichever index has found it.
  *   <li>That repeats until the page is full, or {@link #MAX_TESTED} candidates were tested.
@@ -119,24 +119,36 @@ public final class EntrySearch {
         if (filter.transactions() != null) {
             return ofTransactions(filter.transactions(), untilPlace);
         }
+        List<List<Long>> byIndex = new ArrayList<>();
         if (filter.memo() != null) {
-            List<Long> ofMemo = ofMemo(filter.memo(), untilPlace, count);
-            return books == null || ofMemo.size() < count
-                    ? ofMemo
-                    : sparser(ofMemo, ofBooks(books, untilPlace, count), count);
+            byIndex.add(ofMemo(filter.memo(), untilPlace, count));
         }
-        return books == null
-                ? numbers(
-                        "SELECT place FROM book_entry WHERE place >= ? AND place < ? ORDER BY place DESC LIMIT ?",
-                        fromPlace,
-                        untilPlace,
-                        count)
-                : ofBooks(books, untilPlace, count);
+        if (filter.counterparty() != null) {
+            byIndex.add(ofCounterparty(filter.counterparty(), untilPlace, count));
+        }
+        if (books != null) {
+            byIndex.add(ofBooks(books, untilPlace, count));
+        }
+        if (byIndex.isEmpty()) {
+            return numbers(
+                    "SELECT place FROM book_entry WHERE place >= ? AND place < ? ORDER BY place DESC LIMIT ?",
+                    fromPlace,
+                    untilPlace,
+                    count);
+        }
+        // Each list has all matches of the range that it covers, so the one that reaches furthest back is the best.
+        return Collections.min(
+                byIndex, Comparator.comparingLong(places -> places.size() < count ? -1 : Collections.min(places)));
     }
 
-    /** Both lists contain all matches of the range that they cover, so the one that reaches further back is better. */
-    private static List<Long> sparser(List<Long> one, List<Long> other, int count) {
-        return other.size() < count || Collections.min(other) < Collections.min(one) ? other : one;
+    private List<Long> ofCounterparty(PublicKey other, long untilPlace, int count) throws SQLException {
+        return numbers(
+                "SELECT place FROM book_entry WHERE counterparty IS NOT NULL AND substr(counterparty, 1, 4) = ?"
+                        + " AND place >= ? AND place < ? ORDER BY place DESC LIMIT ?",
+                Arrays.copyOf(other.toBytes(), PREFIX_BYTES),
+                fromPlace,
+                untilPlace,
+                count);
     }
 
     private List<Long> ofTransactions(Set<TransactionId> transactions, long untilPlace) throws SQLException {

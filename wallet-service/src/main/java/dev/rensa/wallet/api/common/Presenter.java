@@ -4,6 +4,7 @@ import dev.rensa.protocol.address.Address;
 import dev.rensa.protocol.api.route.HoldApi;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.service.node.NodeUnavailableException;
 import dev.rensa.wallet.node.Network;
 import dev.rensa.wallet.node.Nodes;
 import java.util.function.LongSupplier;
@@ -57,7 +58,7 @@ public final class Presenter {
         return nodes.network().map(Network::addressPrefix).orElse(fallbackPrefix);
     }
 
-    /** @throws NodeUnavailableException until a node has reported the network */
+    /** The coin's symbol. It throws {@link NodeUnavailableException} until a node has reported the network. */
     public String coinSymbol() {
         return nodes.requireNetwork().coinSymbol();
     }

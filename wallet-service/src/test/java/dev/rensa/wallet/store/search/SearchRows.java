@@ -93,7 +93,7 @@ final class SearchRows {
         insert(
                 sql,
                 "book_entry",
-                "place, book, kind, amount, balance, memo, transaction_id, event",
+                "place, book, kind, amount, balance, memo, transaction_id, event, counterparty",
                 PAYMENTS,
                 n -> Sql.values(
                         Posting.firstPlace(n),
@@ -103,7 +103,8 @@ final class SearchRows {
                         n,
                         n == 10 ? "rent" : "dues",
                         key(n).toBytes(),
-                        n));
+                        n,
+                        key(n == 10 ? 2 : 1).toBytes()));
         insert(sql, "book_block", "height, hash, at", PAYMENTS, n -> Sql.values(n, key(n).toBytes(), n));
         TransferRows.insert(
                 sql,

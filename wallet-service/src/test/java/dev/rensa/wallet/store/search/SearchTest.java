@@ -276,13 +276,19 @@ class SearchTest {
         assertThat(entries(ALL, "rent", null, BookPeriod.ALWAYS)).containsExactly(10L);
         assertThat(entries(SHOP, "rent", null, BookPeriod.ALWAYS)).isEmpty();
         assertThat(entries(ALL, null, tenth, BookPeriod.ALWAYS)).containsExactly(10L);
+        assertThat(entries(withCounterparty(1))).hasSize(PAGE).startsWith(5_000L);
+        assertThat(entries(withCounterparty(2))).containsExactly(10L);
         long stamp = cheaply(() -> database.snapshot(sql -> EntryEvents.stamp(sql, 10)));
         assertThat(stamp).isPositive();
     }
 
-    /** The times of the first page. */
+    private static EntryFilter withCounterparty(int number) {
+        return new EntryFilter(
+                List.of(), null, AssetChoice.EVERYTHING, null, null, SearchRows.key(number), null, BookPeriod.ALWAYS);
+    }
+
     private List<Long> entries(List<String> wallets, String memo, Set<TransactionId> transactions, BookPeriod period) {
-        EntryFilter filter = new EntryFilter(
+        return entries(new EntryFilter(
                 wallets.stream().map(WalletId::new).toList(),
                 null,
                 AssetChoice.EVERYTHING,
@@ -290,7 +296,11 @@ class SearchTest {
                 memo,
                 null,
                 transactions,
-                period);
+                period));
+    }
+
+    /** The times of the first page. */
+    private List<Long> entries(EntryFilter filter) {
         return cheaply(() -> database.snapshot(
                         sql -> new EntrySearch(sql, database.dialect(), filter).page(null, PAGE, ROWS)))
                 .entries()
