@@ -92,7 +92,7 @@ class HoldsApiTest {
         refused(post(hotel, "/" + id + "/take", "k", "'coins':'2.5'"), 422, "idempotency-key-reused");
         refused(post(hotel, "/" + id + "/take", "other", ""), 422, "unknown-hold");
         refused(given().get("/wallets/" + hotel + "/holds/" + id).then(), 404, "unknown-hold");
-        assertThat(rows(cafe, "")).endsWith("hold -3", "release 0.6");
+        assertThat(rows(cafe, "")).endsWith("hold -3", "release 0.6", "take 0");
         assertThat(rows(hotel, "")).containsExactly("take 2.4");
         Map<String, Object> taken = get("/wallets/" + hotel + "/received").getMap("received[0]");
         assertThat(taken)
@@ -119,7 +119,7 @@ class HoldsApiTest {
         finish(post(hotel, "/" + id + "/accept", "k", ""));
 
         assertThat(rows(cafe, "")).endsWith("price 2");
-        assertThat(rows(cafe, "?asset=" + points)).endsWith("hold -90", "hold -200");
+        assertThat(rows(cafe, "?asset=" + points)).endsWith("hold -90", "hold -200", "take 0");
         assertThat(rows(hotel, "")).containsExactly("price -2");
         assertThat(rows(hotel, "?asset=" + points)).containsExactly("take 90");
         Map<String, Object> price = get("/wallets/" + cafe + "/received").getMap("received[0]");
