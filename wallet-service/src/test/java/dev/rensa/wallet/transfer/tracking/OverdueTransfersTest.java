@@ -12,10 +12,14 @@ import dev.rensa.wallet.fixture.TestDatabase;
 import dev.rensa.wallet.fixture.WalletBench;
 import dev.rensa.wallet.key.Account;
 import dev.rensa.wallet.key.MasterSecret;
+import dev.rensa.wallet.node.AccountViews;
+import dev.rensa.wallet.transfer.Companion;
 import dev.rensa.wallet.transfer.Order;
 import dev.rensa.wallet.transfer.Transfer;
+import dev.rensa.wallet.transfer.TransferRequest;
 import dev.rensa.wallet.transfer.TransferState;
 import dev.rensa.wallet.transfer.writer.TransferReplacements;
+import dev.rensa.wallet.transfer.writer.WriterReplies;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -97,10 +101,21 @@ class OverdueTransfersTest {
 
     @Test
     void shouldNeverSignAPaymentAfterItsTime() {
-        Order.Coins order = order();
-        clock.pass(HOUR.multipliedBy(2));
+        Companion delay = new Companion() {
+            @Override
+            public void check() {
+                clock.pass(HOUR.multipliedBy(2));
+            }
 
-        Transfer transfer = bench.pay(payer, order, "tea").join().transfer();
+            @Override
+            public void write(Transfer accepted) {}
+        };
+        TransferRequest request = new TransferRequest(chain.network(), payer, order(), "tea", "hash", "client");
+
+        Transfer transfer = WriterReplies.await(bench.engine()
+                        .writer()
+                        .accept(request.with(delay), new AccountViews(bench.nodes(), clock).get(payer.key())))
+                .transfer();
 
         bench.runUntil(() -> bench.isIn(transfer, TransferState.EXPIRED));
         assertThat(bench.current(transfer).transactions()).noneMatch(transfer::isPaidBy);
