@@ -136,7 +136,12 @@ function holdOf({ kind, hold, taken, memo }, assetOf, network) {
     memo,
     hold: hold.id,
   };
-  return copyOf("hold", texts, [kind === "take" && price ? "exchange" : kind]);
+  const words = {
+    hold: ["hold", price ? "offer" : "reservation", "unpaid"],
+    take: [price ? "exchange" : "take"],
+    release: ["release", "unpaid"],
+  };
+  return copyOf("hold", texts, words[kind]);
 }
 
 function fillAssets({ operations, periods, definitions }, network) {
@@ -160,7 +165,9 @@ function time(millis) {
 function fill(proof, network) {
   const texts = {
     amount: proof.amount && quantity(proof.amount, { decimals: coinDecimals, symbol: network.coinSymbol }),
-    sender: proof.sender,
+    // The signer of operations need not be the one who pays: a payee signs a take.
+    sender: proof.recipient && proof.sender,
+    signer: proof.recipient ? "" : proof.sender,
     policy: proof.joint && `${proof.joint.required} / ${proof.joint.keys.length}`,
     recipient: proof.recipient,
     memo: proof.memo,

@@ -5,17 +5,12 @@ import dev.rensa.explorer.api.query.AccountReader;
 import dev.rensa.explorer.api.query.AccountStatementTable;
 import dev.rensa.explorer.api.query.AccountStatements;
 import dev.rensa.explorer.api.query.AssetReader;
-import dev.rensa.explorer.api.query.ChainReader;
 import dev.rensa.explorer.api.query.EntryChoice;
-import dev.rensa.explorer.api.query.HistoryCsv;
 import dev.rensa.explorer.api.query.Inputs;
 import dev.rensa.explorer.api.view.AccountAssetsInfo;
 import dev.rensa.explorer.api.view.AccountHistoryInfo;
 import dev.rensa.explorer.api.view.AccountStatementInfo;
-import dev.rensa.explorer.index.EntryFilter;
-import dev.rensa.explorer.index.IndexCursor;
 import dev.rensa.protocol.api.TextFormats;
-import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.service.books.BookPeriod;
 import dev.rensa.service.books.CsvTable;
 import jakarta.validation.constraints.Max;
@@ -45,26 +40,14 @@ import org.jspecify.annotations.Nullable;
 @Produces(MediaType.APPLICATION_JSON)
 public class AccountBooksResource {
 
-    private final ChainReader chain;
     private final AccountReader accounts;
     private final AssetReader assets;
     private final AccountStatements statements;
-    private final HistoryCsv historyTable;
-    private final AccountStatementTable statementTable;
 
-    AccountBooksResource(
-            ChainReader chain,
-            AccountReader accounts,
-            AssetReader assets,
-            AccountStatements statements,
-            HistoryCsv historyTable,
-            AccountStatementTable statementTable) {
-        this.chain = chain;
+    AccountBooksResource(AccountReader accounts, AssetReader assets, AccountStatements statements) {
         this.accounts = accounts;
         this.assets = assets;
         this.statements = statements;
-        this.historyTable = historyTable;
-        this.statementTable = statementTable;
     }
 
     @Retention(RetentionPolicy.RUNTIME)
@@ -96,26 +79,6 @@ public class AccountBooksResource {
             @QueryParam("to") @PeriodEnd @Nullable String to,
             @QueryParam("zone") @PeriodZone @Nullable String zone) {
         return accounts.history(address, new EntryChoice(asset, memo, counterparty, from, to, zone), after);
-    }
-
-    @GET
-    @Path("address/{address}/txs.csv")
-    @Operation(
-            summary =
-                    "An account's history in coins as a table, newest first, rewards included; it breaks off after 1,000,000 rows")
-    @APIResponseSchema(String.class)
-    @Produces(CsvTable.MEDIA_TYPE)
-    public Response exportTransactions(
-            @PathParam("address") @AddressText String address,
-            @QueryParam("memo") @Nullable String memo,
-            @QueryParam("counterparty") @AddressText @Nullable String counterparty,
-            @QueryParam("from") @PeriodStart @Nullable String from,
-            @QueryParam("to") @PeriodEnd @Nullable String to,
-            @QueryParam("zone") @PeriodZone @Nullable String zone) {
-        IndexCursor cursor = chain.cursor();
-        PublicKey key = Inputs.account(address, cursor.genesis().addressPrefix());
-        EntryFilter filter = accounts.filter(new EntryChoice(null, memo, counterparty, from, to, zone));
-        return download(chain.requireAddress(address), out -> historyTable.write(cursor, key, filter, out));
     }
 
     @GET
@@ -163,14 +126,12 @@ public class AccountBooksResource {
             @QueryParam("to") @PeriodEnd @Nullable String to,
             @QueryParam("zone") @PeriodZone @Nullable String zone) {
         EntryChoice choice = EntryChoice.period(asset, from, to, zone);
-        AccountStatementInfo first = statements.statement(address, choice, null, AccountStatements.PAGE);
+        AccountStatementTable table = new AccountStatementTable(statements, address, choice, AccountStatements.PAGE);
+        AccountStatementInfo first = table.firstPage();
         String name = Stream.of(first.symbol(), from, to, first.address())
                 .filter(Objects::nonNull)
                 .collect(Collectors.joining("-"));
-        return download(name, out -> statementTable.write(first, choice, out));
-    }
-
-    private static Response download(String name, StreamingOutput rows) {
+        StreamingOutput rows = table::write;
         return Response.ok(rows)
                 .header(HttpHeaders.CONTENT_DISPOSITION, CsvTable.attachment(name))
                 .build();

@@ -2,8 +2,12 @@ package dev.rensa.explorer.index;
 
 import dev.rensa.explorer.index.AccountEntry.Reward;
 import dev.rensa.explorer.index.AccountEntry.Transfer;
+import dev.rensa.protocol.asset.AssetDefinition;
+import dev.rensa.protocol.asset.AssetId;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.transaction.AssetTransaction;
+import dev.rensa.service.books.BlockPostings;
+import dev.rensa.service.books.Posting;
 import dev.rensa.service.database.Database;
 import dev.rensa.service.database.DatabaseException;
 import dev.rensa.service.database.Sql;
@@ -12,8 +16,10 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Merges an account's transactions and rewards by their place on the chain. Thread-safe. All methods throw
@@ -52,6 +58,11 @@ public final class AccountHistory {
      */
     public Page page(PublicKey key, EntryFilter filter, long before, int limit) {
         return pageOf(database.snapshot(sql -> entries(sql, key, filter, before, limit)));
+    }
+
+    /** The height of the block that has a place. */
+    public static long heightOf(long place) {
+        return Place.height(place);
     }
 
     private static Page pageOf(List<Placed> placed) {
@@ -109,6 +120,51 @@ public final class AccountHistory {
                 .stream()
                 .limit(limit)
                 .toList()));
+    }
+
+    /** The same newest first, before a place as in {@link #page}. */
+    public Page newestChanges(PublicKey key, EntryFilter filter, long before, int limit) {
+        return pageOf(database.snapshot(sql -> merged(
+                        new EntryQuery(database.dialect(), key, filter).newestChanges(sql, before, limit),
+                        rewards(sql, key, filter, before, "DESC", limit))
+                .reversed()
+                .stream()
+                .limit(limit)
+                .toList()));
+    }
+
+    /**
+     * What an account has on hold after a block, also from lots that have expired. It is calculated backwards from the
+     * open holds, so it reads the account's later holds.
+     *
+     * @param asset null for coins
+     */
+    public long held(PublicKey key, @Nullable AssetDefinition asset, long height) {
+        AssetId id = asset == null ? null : asset.id();
+        return database.snapshot(sql -> {
+            // This comes first, in the same order as in a rebuild.
+            long tip = sql.number("SELECT height FROM index_cursor");
+            EntryFilter later =
+                    (asset == null ? EntryFilter.COINS : EntryFilter.ofAsset(asset.symbol())).between(height + 1, tip);
+            long held = sql.number(
+                    "SELECT SUM(amount) FROM open_hold WHERE payer = ? AND asset = ?",
+                    key.toBytes(),
+                    (id == null ? AssetId.ZERO : id).toBytes());
+            long before = END;
+            List<IndexedTransaction> page;
+            do {
+                page = new EntryQuery(database.dialect(), key, later).newestHolds(sql, before, PAGE);
+                for (IndexedTransaction mined : page) {
+                    held -= BlockPostings.of(mined.transaction(), mined.height()).stream()
+                            .filter(it -> it.book().account().equals(key)
+                                    && Objects.equals(it.book().asset(), id))
+                            .mapToLong(Posting::held)
+                            .sum();
+                    before = Place.of(mined.height(), mined.position());
+                }
+            } while (page.size() == PAGE);
+            return held;
+        });
     }
 
     /** An account's coins in mon after a block, 0 or higher. */

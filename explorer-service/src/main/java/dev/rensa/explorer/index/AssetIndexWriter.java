@@ -43,8 +43,8 @@ final class AssetIndexWriter {
     /** In place of a symbol in {@code asset_party}: an operation on a hold changes the account's coins. */
     static final String COINS_MOVED = "+";
 
-    /** The hold only names coins. The lists of coins need not skip these rows, of which a stranger can make many. */
-    private static final String COINS_NAMED = "-";
+    /** The hold only names coins, or changes only those on hold. A balance need not read these rows. */
+    static final String COINS_NAMED = "-";
 
     private static final List<String> HOLD_TABLES = List.of("hold_transaction", "open_hold");
 

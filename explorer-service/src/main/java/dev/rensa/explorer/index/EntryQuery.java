@@ -38,6 +38,9 @@ final class EntryQuery {
 
     private static final String WHOLE_RECIPIENT = "substr(raw, 46, 32) = ?";
 
+    private static final String HAS_HOLD =
+            "EXISTS (SELECT 1 FROM hold_transaction h WHERE h.place = asset_party.place)";
+
     private final String isCoin;
     private final String isJointCoin;
     private final PublicKey key;
@@ -62,10 +65,36 @@ final class EntryQuery {
         return read(sql, -1, before, "DESC", limit);
     }
 
-    /** Oldest first, after a place, without operations that change no lot of the account. */
+    /** Newest first, before a place, without operations that change neither a lot nor a hold of the account. */
+    List<IndexedTransaction> newestChanges(Sql sql, long before, int limit) throws SQLException {
+        addChanges();
+        return read(sql, -1, before, "DESC", limit);
+    }
+
+    /** The same oldest first, after a place. */
     List<IndexedTransaction> oldestChanges(Sql sql, long after, int limit) throws SQLException {
-        addSources(" AND moves = 1");
+        addChanges();
         return read(sql, after, Long.MAX_VALUE, "ASC", limit);
+    }
+
+    /** Those with operations on holds, newest first, before a place. */
+    List<IndexedTransaction> newestHolds(Sql sql, long before, int limit) throws SQLException {
+        if (filter.coins()) {
+            addOperations("", AssetIndexWriter.COINS_MOVED, null, null);
+            addOperations("", AssetIndexWriter.COINS_NAMED, null, null);
+        }
+        if (filter.assets()) {
+            addOperations(" AND " + HAS_HOLD, filter.symbol(), null, null);
+        }
+        return read(sql, -1, before, "DESC", limit);
+    }
+
+    /** A whole take changes only what the payer has on hold, so its row says that nothing moves. */
+    private void addChanges() {
+        addSources(" AND (moves = 1 OR " + HAS_HOLD + ")");
+        if (filter.coins()) {
+            addOperations("", AssetIndexWriter.COINS_NAMED, filter.memo(), filter.counterparty());
+        }
     }
 
     private List<IndexedTransaction> read(Sql sql, long after, long before, String order, int limit)

@@ -13,6 +13,7 @@
 ///
 /// **Holds follow from operations too.** A held amount is in no balance and no lot. The index keeps the open holds, so
 /// it knows one whose beginning is pruned. Coins that a hold moves are found through `asset_party`, like assets.
+/// What was on hold earlier is calculated backwards from the open holds.
 ///
 /// **One transaction contains a whole step of the index**: removed blocks, added blocks and the new position.
 /// After a kill the index is consistent, only shorter.

@@ -7,6 +7,7 @@ import dev.rensa.explorer.api.query.AccountStatements;
 import dev.rensa.explorer.api.query.AssetReader;
 import dev.rensa.explorer.api.query.ChainReader;
 import dev.rensa.explorer.api.query.EntryChoice;
+import dev.rensa.explorer.api.query.EntryReader;
 import dev.rensa.explorer.api.query.HoldReader;
 import dev.rensa.explorer.api.view.AccountAssetsInfo;
 import dev.rensa.service.books.BookPeriod;
@@ -41,6 +42,7 @@ public class AccountPages {
     private final PageRenderer desk;
     private final ChainReader chain;
     private final AccountReader accounts;
+    private final EntryReader entries;
     private final AssetReader assets;
     private final AccountStatements statements;
     private final HoldReader holds;
@@ -49,12 +51,14 @@ public class AccountPages {
             PageRenderer desk,
             ChainReader chain,
             AccountReader accounts,
+            EntryReader entries,
             AssetReader assets,
             AccountStatements statements,
             HoldReader holds) {
         this.desk = desk;
         this.chain = chain;
         this.accounts = accounts;
+        this.entries = entries;
         this.assets = assets;
         this.statements = statements;
         this.holds = holds;
@@ -88,7 +92,7 @@ public class AccountPages {
                         chain.account(address),
                         accounts.balancesSinceFirstChange(address, BALANCES),
                         after == null ? accounts.pending(address) : List.of(),
-                        accounts.history(address, listed, after),
+                        entries.entries(address, listed, after),
                         after != null,
                         held(address),
                         holds.of(address, "outgoing", null, HOLDS),

@@ -1,6 +1,5 @@
 package dev.rensa.explorer.web;
 
-import dev.rensa.explorer.api.view.AccountHistoryInfo;
 import dev.rensa.explorer.api.view.AccountInfo;
 import dev.rensa.explorer.api.view.AccountStatementInfo.StatementRowInfo;
 import dev.rensa.explorer.api.view.HoldInfo;
@@ -145,18 +144,13 @@ final class AssetFormats {
                 : hold.held().withAmount(hold.held().amount() - taken);
     }
 
-    /** Whether an entry changes the account's coins by more than its fee. */
-    static boolean movesCoinsOf(AccountHistoryInfo.EntryInfo entry, String address) {
-        TransactionInfo transaction = entry.transaction();
-        return entry.change() != (transaction != null && transaction.sender().equals(address) ? -transaction.fee() : 0);
-    }
-
     static OperationLabel label(OperationInfo operation) {
         return OperationLabel.of(operation.kind(), operation.memo());
     }
 
-    static OperationLabel label(StatementRowInfo row) {
-        return OperationLabel.of(row.kind(), row.memo());
+    /** What the account has gained or lost. */
+    static long net(StatementRowInfo row) {
+        return row.change() + row.heldChange();
     }
 
     /** An amount in the asset of an operation. */

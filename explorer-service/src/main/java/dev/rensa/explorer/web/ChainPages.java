@@ -2,10 +2,13 @@ package dev.rensa.explorer.web;
 
 import dev.rensa.explorer.api.query.BlockFinalityReader;
 import dev.rensa.explorer.api.query.ChainReader;
+import dev.rensa.explorer.api.query.HoldReader;
 import dev.rensa.explorer.api.query.Inputs;
 import dev.rensa.explorer.api.query.Search;
 import dev.rensa.explorer.api.query.TraceReader;
 import dev.rensa.explorer.api.view.BlockInfo;
+import dev.rensa.explorer.api.view.HoldInfo;
+import dev.rensa.explorer.api.view.OperationInfo;
 import dev.rensa.explorer.api.view.SearchInfo;
 import dev.rensa.explorer.api.view.TransactionInfo;
 import dev.rensa.explorer.api.view.TransactionTrace;
@@ -39,6 +42,7 @@ public class ChainPages {
     private final Search search;
     private final BlockFinalityReader finality;
     private final Pictures pictures;
+    private final HoldReader holds;
 
     ChainPages(
             PageRenderer desk,
@@ -46,7 +50,9 @@ public class ChainPages {
             TraceReader traces,
             Search search,
             BlockFinalityReader finality,
-            Pictures pictures) {
+            Pictures pictures,
+            HoldReader holds) {
+        this.holds = holds;
         this.desk = desk;
         this.chain = chain;
 
@@ -99,8 +105,29 @@ public class ChainPages {
         return desk.page(request, "", reader -> {
             TransactionTrace trace = traces.trace(Inputs.transactionId(id));
             return Pages.transaction(
-                    trace, trace.transaction(), pictures.around(trace).orElse(null), reader.ages());
+                    trace,
+                    trace.transaction(),
+                    holdState(trace.transaction()),
+                    pictures.around(trace).orElse(null),
+                    reader.ages());
         });
+    }
+
+    /** What became of the hold that a transaction's heading names. A final offer alone looks like a completed deal. */
+    private @Nullable String holdState(@Nullable TransactionInfo transaction) {
+        if (transaction == null || !transaction.status().confirmed()) {
+            return null;
+        }
+        OperationInfo first = AssetFormats.digest(transaction).first();
+        HoldInfo.HoldTermsInfo terms = first == null ? null : first.hold();
+        if (first == null || terms == null) {
+            return null;
+        }
+        return switch (first.kind()) {
+            case "take" -> terms.price() == null ? "taken" : "exchanged";
+            case "release" -> "released";
+            default -> holds.state(terms.id()).orElse(null);
+        };
     }
 
     /** One match leads straight to its page. */

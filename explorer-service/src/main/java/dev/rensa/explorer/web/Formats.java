@@ -55,11 +55,6 @@ final class Formats {
         return new BigDecimal(mon, Amount.COIN_DECIMALS).toPlainString();
     }
 
-    /** Formats mon as coins with a sign. */
-    static String signedCoins(long mon) {
-        return (mon > 0 ? "+" : "") + coins(mon).replace('-', '−');
-    }
-
     /** The same for a machine. */
     static String coinsPlain(long mon) {
         return coinsPlain(BigInteger.valueOf(mon));

@@ -2,7 +2,7 @@ package dev.rensa.explorer.web;
 
 import dev.rensa.explorer.api.query.EntryChoice;
 import dev.rensa.explorer.api.view.AccountAssetsInfo;
-import dev.rensa.explorer.api.view.AccountHistoryInfo;
+import dev.rensa.explorer.api.view.AccountEntries;
 import dev.rensa.explorer.api.view.AccountInfo;
 import dev.rensa.explorer.api.view.AccountStatementInfo;
 import dev.rensa.explorer.api.view.AgreementInfo;
@@ -72,13 +72,17 @@ final class Pages {
             Ages age);
 
     static native TemplateInstance transaction(
-            TransactionTrace trace, @Nullable TransactionInfo transaction, @Nullable ChainPicture picture, Ages age);
+            TransactionTrace trace,
+            @Nullable TransactionInfo transaction,
+            @Nullable String holdState,
+            @Nullable ChainPicture picture,
+            Ages age);
 
     static native TemplateInstance account(
             AccountInfo account,
             BalancesInfo balances,
             List<TransactionInfo> pending,
-            AccountHistoryInfo history,
+            AccountEntries history,
             boolean paged,
             @Nullable AccountAssetsInfo held,
             HoldInfo.AccountHoldsInfo outgoing,

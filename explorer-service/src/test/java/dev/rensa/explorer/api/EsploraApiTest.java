@@ -180,7 +180,7 @@ class EsploraApiTest {
 
     @Test
     void shouldGiveAHistoryAsATable() {
-        String table = get("/api/address/" + address(ALICE) + "/txs.csv")
+        String table = get("/api/address/" + address(ALICE) + "/statement.csv")
                 .then()
                 .statusCode(200)
                 .contentType(containsString("text/csv"))
@@ -189,20 +189,24 @@ class EsploraApiTest {
                 .asString();
 
         List<String> lines = table.lines().toList();
-        assertThat(lines).hasSize(1 + 1 + MANY);
-        assertThat(lines.getLast())
-                .contains(HOSTILE.id().toHex(), ",out," + address(BOB) + ",150000000,10,0,", HOSTILE_MEMO);
+        assertThat(lines).filteredOn(line -> line.contains("\"payment\"")).hasSize(1 + MANY);
+        assertThat(lines)
+                .filteredOn(line -> line.contains(HOSTILE.id().toHex()))
+                .satisfiesExactly(
+                        payment -> assertThat(payment).contains(",-1.5,", address(BOB), HOSTILE_MEMO),
+                        fee -> assertThat(fee).contains("\"fee\",-0.0000001,"));
+        get("/api/address/" + address(ALICE) + "/txs.csv").then().statusCode(404);
     }
 
     @Test
     void shouldTellHowABalanceCameAbout() {
         String miner = address(TestNetwork.MINER);
-        String table = get("/api/address/" + miner + "/txs.csv").asString();
+        String table = get("/api/address/" + miner + "/statement.csv").asString();
         var history = get("/api/address/" + miner + "/history").jsonPath();
         var balances = get("/api/address/" + miner + "/balances?points=5").jsonPath();
         long balance = get("/api/address/" + miner).jsonPath().getLong("balance");
 
-        assertThat(table.lines().filter(line -> line.contains(",reward,"))).hasSizeGreaterThan(5);
+        assertThat(table.lines().filter(line -> line.contains("\"reward\""))).hasSizeGreaterThan(5);
         assertThat(history.getString("entries[0].kind")).isEqualTo("reward");
         assertThat(history.getList("entries")).hasSize(AccountReader.PAGE);
         assertThat(get("/api/address/" + miner + "/history?after=" + history.getString("next"))

@@ -68,7 +68,7 @@ class LeavingClientsTest {
                         .forEach(node -> get(node + "/test/mine").then().statusCode(200));
             }
             for (int i = 0; i < CLIENTS; i++) {
-                reset(ask("/api/address/" + address(ALICE) + "/txs.csv"));
+                reset(ask("/api/address/" + address(ALICE) + "/statement.csv"));
             }
             Patience.until("all are gone", () -> events.clientCount() == 0);
             get("/api/status").then().statusCode(200);

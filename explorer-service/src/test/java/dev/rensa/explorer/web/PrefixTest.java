@@ -85,7 +85,7 @@ class PrefixTest {
                         proxy.home() + "/block/…",
                         proxy.home() + "/tx/…",
                         proxy.home() + "/address/…",
-                        proxy.home() + "/api/address/…/txs.csv",
+                        proxy.home() + "/address/…/statement",
                         proxy.home() + "/assets/page.js",
                         proxy.home() + "/q/openapi?format=json");
     }

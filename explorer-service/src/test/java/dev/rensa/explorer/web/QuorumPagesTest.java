@@ -190,21 +190,20 @@ class QuorumPagesTest {
         assertThat(words("/block/5", "ja")).contains("ルール 2", "120 POINT 利用");
         assertThat(words("/block/4", "en")).contains("2,150.5 POINT issue", "+2 more");
         assertThat(words("/address/" + address(ALICE), "en"))
-                .contains("1,980.5 POINT valid through 2026-06-30 1,980.5 History", "−120 POINT", "+2,100.5 POINT");
+                .contains(
+                        "1,980.5 POINT valid through 2026-06-30 1,980.5 History",
+                        "−100 POINT sale",
+                        "+2,000.5 POINT issue",
+                        "−10 POINT expiry");
         assertThat(words("/address/" + address(TestNetwork.CAROL), "en")).contains("points frozen 0 POINT");
         assertThat(words("/address/" + address(ALICE) + "?asset=&memo=welcome&from=&to=", "en"))
-                .contains("+2,100.5 POINT")
-                .doesNotContain("−120");
+                .contains("+2,000.5 POINT")
+                .doesNotContain("−100");
         get("/api/tx/" + redemption)
                 .then()
                 .body("amount", is(0))
                 .body("recipient", is(address(ALICE)))
                 .body("operations.quantity", contains("100", "20"));
-        String table = "/api/address/" + address(ALICE) + "/txs.csv";
-        assertThat(get(table + "?from=2026-01-02").asString().lines().skip(1))
-                .singleElement()
-                .asString()
-                .contains(redemption + ",self," + address(ALICE) + ",0,0,3,");
         get("/api/address/" + address(ALICE) + "?at=2026-01-01").then().statusCode(400);
     }
 
@@ -226,7 +225,12 @@ class QuorumPagesTest {
         assertThat(words("/tx/" + ids.get(2), "en")).contains("2.4 RNS Returned 0.6 RNS");
         assertThat(words("/tx/" + ids.get(3), "en")).contains("5 POINT ⇄ 2 RNS", "Price paid 2 RNS");
         assertThat(words(partner, "en"))
-                .contains("In holds 5 POINT", "Holds placed by this account", "+5 POINT −2 RNS");
+                .contains("In holds 5 POINT", "Holds placed by this account", "+5 POINT take", "−2 RNS price");
+        assertThat(words("/address/" + address(TestNetwork.BOB), "en"))
+                .contains("−2.4 RNS In holds −2.4 RNS paid from hold", "In holds −0.6 RNS release", "In holds +3 RNS hold")
+                .doesNotContain("+0.6");
+        assertThat(words("/address/" + address(TestNetwork.BOB) + "/statement?from=2026-01-01", "ja"))
+                .contains("仮押さえ分の支払い −2.4 −2.4");
         assertThat(words("/address/" + address(TestNetwork.BOB) + "/holds?direction=incoming", "en"))
                 .contains("5 POINT ⇄ 2.5 RNS open");
         assertThat(words(partner + "/statement?from=2026-01-01", "en"))
@@ -240,6 +244,28 @@ class QuorumPagesTest {
         get("/api/hold/xyz").then().statusCode(400);
         get("/api" + partner + "/holds?direction=sideways").then().statusCode(400);
         get("/api" + partner + "/holds?after=zz").then().statusCode(400);
+    }
+
+    @Test
+    void shouldSayWhoPaidWhomAndWhetherAnOfferIsOpen() {
+        String bob = address(TestNetwork.BOB);
+        String partner = address(Market.PARTNER);
+        List<String> pages = CHAIN.tip().transactions().stream()
+                .map(it -> words("/tx/" + it.id(), "en"))
+                .toList();
+
+        assertThat(pages.get(2))
+                .contains("Paid 2.4 RNS From " + bob + " To " + partner, "Signed by " + partner)
+                .doesNotContain("From " + partner);
+        assertThat(pages.get(3))
+                .contains(
+                        "5 POINT ⇄ 2 RNS exchanged",
+                        "Paid 5 POINT From " + bob + " To " + partner,
+                        "Price paid 2 RNS From " + partner + " To " + bob);
+        assertThat(pages.get(4))
+                .contains("5 POINT ⇄ 2.5 RNS offer open", "Reserved, not paid.")
+                .doesNotContain("Paid", "exchanged");
+        assertThat(pages.get(0)).contains("3 RNS hold taken");
     }
 
     @Test

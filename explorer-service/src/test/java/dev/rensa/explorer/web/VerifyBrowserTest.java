@@ -195,7 +195,7 @@ class VerifyBrowserTest extends BrowserStories {
 
         choose(page, "#genesis", sample("genesis"));
         choose(page, "#receipt", sample("payment"));
-        assertThat(field(page, "sender")).isVisible();
+        assertThat(field(page, "signer")).isVisible();
         assertThat(field(page, "policy")).isHidden();
 
         Page japanese = browser.desk("ja", ColorScheme.DARK);
@@ -223,9 +223,15 @@ class VerifyBrowserTest extends BrowserStories {
         }
 
         assertThat(shown.get("hold")).contains("Hold 300 EXC Reserved, not paid.", "Deadline");
-        assertThat(shown.get("offer")).contains("not paid", "Price asked 5 EXC").doesNotContain("Price paid");
-        assertThat(shown.get("partial-take")).contains("Take 240 EXC", "Returned 60 EXC");
-        assertThat(shown.get("points-exchange")).contains("Exchange 300 POINT", "Price paid 120.5 MILE");
+        assertThat(shown.get("offer"))
+                .containsSubsequence("Offer", "not paid", "Price asked 5 EXC")
+                .doesNotContain("Price paid", "Paid by");
+        assertThat(shown.get("partial-take"))
+                .containsSubsequence("Take 240 EXC", "Paid by", "Paid to", "Returned 60 EXC", "Signed by")
+                .doesNotContain("From");
+        assertThat(shown.get("points-exchange"))
+                .contains("Exchange 300 POINT", "Price paid 120.5 MILE")
+                .containsPattern("Payer \\w+ gave 300 POINT Payee \\w+ gave 120.5 MILE");
         assertThat(shown.get("release"))
                 .contains("Release 2 EXC Nothing was paid.")
                 .doesNotContain("Price");

@@ -19,8 +19,6 @@ import dev.rensa.protocol.address.Address;
 import dev.rensa.protocol.asset.AssetDefinition;
 import dev.rensa.protocol.asset.AssetId;
 import dev.rensa.protocol.crypto.PublicKey;
-import dev.rensa.protocol.execution.LotChange;
-import dev.rensa.protocol.state.LotKey;
 import dev.rensa.protocol.transaction.AssetTransaction;
 import dev.rensa.protocol.transaction.CoinTransaction;
 import dev.rensa.protocol.transaction.Transaction;
@@ -78,7 +76,7 @@ public class AccountReader {
     }
 
     /** Checks the parameters of a list, and translates them for the index. */
-    public EntryFilter filter(EntryChoice choice) {
+    EntryFilter filter(EntryChoice choice) {
         BookPeriod period = choice.period();
         String other = choice.counterparty();
         EntryFilter filter = EntryChoice.ALL.equals(choice.asset())
@@ -145,18 +143,19 @@ public class AccountReader {
                 entry.timestampMillis(),
                 entry.changeOf(key),
                 entry instanceof Transfer transfer ? views.transaction(transfer.mined()) : null,
-                entry instanceof Transfer it && it.mined().transaction() instanceof AssetTransaction operations
-                        ? assetChanges(operations, key, entry.timestampMillis())
+                entry instanceof Transfer it && it.mined().transaction() instanceof AssetTransaction
+                        ? assetChanges(entry, key)
                         : null);
     }
 
-    private List<AccountHistoryInfo.AssetChangeInfo> assetChanges(
-            AssetTransaction transaction, PublicKey key, long timeMillis) {
+    private List<AccountHistoryInfo.AssetChangeInfo> assetChanges(AccountEntry entry, PublicKey key) {
         Map<AssetId, Long> changes = new LinkedHashMap<>();
-        transaction.operations().stream()
-                .flatMap(operation -> LotChange.of(operation, transaction.sender()).stream())
-                .filter(change -> change.holder().equals(key) && !isExpired(change.lot(), timeMillis))
-                .forEach(change -> changes.merge(change.lot().asset(), change.change(), Long::sum));
+        for (DatedPosting dated : new AccountPostings(key, queries).of(entry)) {
+            AssetId asset = dated.posting().book().asset();
+            if (asset != null && dated.posting().amount() != 0) {
+                changes.merge(asset, dated.posting().amount(), Long::sum);
+            }
+        }
         return changes.entrySet().stream()
                 .flatMap(change -> queries.definition(change.getKey()).stream()
                         .map(asset -> new AccountHistoryInfo.AssetChangeInfo(
@@ -167,14 +166,7 @@ public class AccountReader {
                 .toList();
     }
 
-    /** A late hold can return to a lot that counts no longer. */
-    private boolean isExpired(LotKey lot, long timeMillis) {
-        return queries.definition(lot.asset())
-                .filter(asset -> lot.lastDay().isBefore(asset.dayAt(timeMillis)))
-                .isPresent();
-    }
-
-    static String kind(AccountEntry entry, PublicKey key) {
+    private static String kind(AccountEntry entry, PublicKey key) {
         return switch (entry) {
             case Reward _ -> "reward";
             case Transfer transfer -> {

@@ -14,9 +14,9 @@ import dev.rensa.protocol.asset.AssetDefinition;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.genesis.Genesis;
 import dev.rensa.protocol.money.Amount;
-import dev.rensa.protocol.state.Lot;
 import dev.rensa.service.books.BookPeriod;
 import dev.rensa.service.books.CsvTable;
+import dev.rensa.service.books.StatementTable;
 import dev.rensa.service.http.ProblemException;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.ZoneId;
@@ -57,6 +57,11 @@ public class AccountStatements {
 
         String symbol() {
             return asset.map(AssetDefinition::symbol).orElse(genesis.coinSymbol());
+        }
+
+        boolean has(DatedPosting dated) {
+            return asset.map(AssetDefinition::id)
+                    .equals(Optional.ofNullable(dated.posting().book().asset()));
         }
 
         int decimals() {
@@ -100,6 +105,18 @@ public class AccountStatements {
      * @param after {@code next} of the previous page
      */
     public AccountStatementInfo statement(String address, EntryChoice choice, @Nullable String after, int limit) {
+        return sheet(address, choice, after, limit).info();
+    }
+
+    /**
+     * A page of a statement, with the postings behind its rows.
+     *
+     * @param lastMillis the last millisecond that the statement covers
+     */
+    record Sheet(
+            AccountStatementInfo info, List<StatementRows.Row> rows, StatementTable.Style style, long lastMillis) {}
+
+    Sheet sheet(String address, EntryChoice choice, @Nullable String after, int limit) {
         Book book = book(address, choice.asset());
         BookPeriod period = choice.period();
         Moment tip = after(chain.tipHeight());
@@ -111,7 +128,9 @@ public class AccountStatements {
         StatementCursor cursor = after == null ? new StatementCursor(start.height(), 0) : resumed(after, start, end);
         Moment first = cursor.height() == start.height() ? start : after(cursor.height());
         Page page = page(book, first, end, cursor.skipped(), limit);
-        return new AccountStatementInfo(
+        String prefix = book.genesis().addressPrefix();
+        StatementRowViews views = new StatementRowViews(prefix, new HoldViews(queries));
+        AccountStatementInfo info = new AccountStatementInfo(
                 book.address(),
                 book.id(),
                 book.symbol(),
@@ -123,15 +142,23 @@ public class AccountStatements {
                 end.height(),
                 balance(book, start),
                 balance(book, end),
+                page.rows().stream().map(views::of).toList(),
+                page.next().map(StatementCursor::toText).orElse(null),
+                after == null ? held(book, start) : null,
+                after == null ? held(book, end) : null);
+        return new Sheet(
+                info,
                 page.rows(),
-                page.next().map(StatementCursor::toText).orElse(null));
+                new StatementTable.Style(book.symbol(), book.decimals(), prefix, period.zone()),
+                Math.min(end.timeMillis(), period.untilMillis() - 1));
     }
 
-    private record Page(List<AccountStatementInfo.StatementRowInfo> rows, Optional<StatementCursor> next) {}
+    private record Page(List<StatementRows.Row> rows, Optional<StatementCursor> next) {}
 
     /** Goes through whole blocks until the page is full, or until it has seen as many entries as it may have rows. */
     private Page page(Book book, Moment first, Moment end, long skipped, int limit) {
-        AccountRows rows = opening(book, first, end, skipped, limit);
+        AccountPostings postings = new AccountPostings(book.key(), queries);
+        StatementRows rows = opening(book, postings, first, end, skipped, limit);
         EntryFilter filter = book.asset()
                 .map(it -> EntryFilter.ofAsset(it.symbol()))
                 .orElse(EntryFilter.COINS)
@@ -144,6 +171,7 @@ public class AccountStatements {
         for (Iterator<AccountEntry> entries = changes(book, filter); entries.hasNext(); seen++) {
             AccountEntry entry = entries.next();
             if (seen > 0 && entry.height() > height) {
+                rows.endBlock();
                 if (rows.count() >= full || (seen >= limit && rows.count() >= skipped)) {
                     last = after(height);
                     break;
@@ -151,9 +179,9 @@ public class AccountStatements {
                 cut = new StatementCursor(height, full - rows.count());
             }
             height = entry.height();
-            rows.add(entry);
+            postings.of(entry).stream().filter(book::has).forEach(rows::add);
         }
-        List<AccountStatementInfo.StatementRowInfo> listed = rows.finish(last.timeMillis());
+        List<StatementRows.Row> listed = rows.finish(last.timeMillis());
         if (rows.balance() != balance(book, last)) {
             throw changedMeanwhile();
         }
@@ -178,25 +206,20 @@ public class AccountStatements {
                 .iterator();
     }
 
-    private AccountRows opening(Book book, Moment first, Moment end, long skipped, int limit) {
+    private StatementRows opening(
+            Book book, AccountPostings postings, Moment first, Moment end, long skipped, int limit) {
         boolean withGenesis = first.height() < 0 && end.height() >= 0;
         Moment from = withGenesis ? after(0) : first;
-        List<Lot> expiries = from.height() < 0
+        List<DatedPosting> expiries = from.height() < 0
                 ? List.of()
                 : book.asset()
-                        .map(it -> lots.expiries(book.key(), it, from.timeMillis(), end.timeMillis()))
+                        .map(it -> postings.expiries(lots, it, from.timeMillis(), end.timeMillis()))
                         .orElse(List.of());
-        AccountRows rows = new AccountRows(
-                book.genesis().addressPrefix(),
-                book.key(),
-                book.asset(),
-                balance(book, first),
-                expiries,
-                new HoldViews(queries),
-                skipped,
-                limit);
+        StatementRows rows = new StatementRows(balance(book, first), expiries, skipped, limit);
         if (withGenesis) {
-            rows.addGenesis(from.timeMillis(), balance(book, from));
+            postings.of(book.genesis(), from.timeMillis()).stream()
+                    .filter(book::has)
+                    .forEach(rows::add);
         }
         return rows;
     }
@@ -216,6 +239,13 @@ public class AccountStatements {
         // This comes last, because the window may have moved meanwhile.
         chain.requireKept(moment.height());
         return balance;
+    }
+
+    private long held(Book book, Moment moment) {
+        long held =
+                moment.height() < 0 ? 0 : history.held(book.key(), book.asset().orElse(null), moment.height());
+        chain.requireKept(moment.height());
+        return held;
     }
 
     private static StatementCursor resumed(String after, Moment start, Moment end) {

@@ -17,6 +17,8 @@ import dev.rensa.protocol.api.hold.HoldView;
 import dev.rensa.protocol.api.hold.LegView;
 import dev.rensa.protocol.crypto.Hash;
 import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.protocol.transaction.AssetOperation;
+import dev.rensa.protocol.transaction.AssetTransaction;
 import dev.rensa.protocol.transaction.HoldOperation;
 import dev.rensa.protocol.transaction.HoldTerms;
 import dev.rensa.protocol.transaction.Transaction;
@@ -24,6 +26,7 @@ import dev.rensa.service.http.ProblemException;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -81,6 +84,15 @@ public class HoldReader {
                         && steps.getFirst().operation() instanceof HoldOperation.Place);
     }
 
+    /** The state of {@link #hold}; empty while the index lacks the hold, or is not at the present. */
+    public Optional<String> state(String id) {
+        try {
+            return Optional.of(hold(id).state());
+        } catch (ProblemException e) {
+            return Optional.empty();
+        }
+    }
+
     /**
      * A page of an account's open holds.
      *
@@ -129,7 +141,11 @@ public class HoldReader {
     }
 
     private static Stream<Step> stepsIn(IndexedTransaction mined, Hash id) {
-        return HoldChanges.operationsOf(mined.transaction())
+        List<AssetOperation> operations =
+                mined.transaction() instanceof AssetTransaction it ? it.operations() : List.of();
+        return operations.stream()
+                .filter(HoldOperation.class::isInstance)
+                .map(HoldOperation.class::cast)
                 .filter(it -> it.terms().id().equals(id))
                 .map(it -> new Step(mined, it));
     }

@@ -22,9 +22,11 @@ public record AccountStatementInfo(
         long opening,
         long closing,
         List<StatementRowInfo> rows,
-        @Nullable String next) {
+        @Nullable String next,
+        @Nullable Long openingHeld,
+        @Nullable Long closingHeld) {
 
-    /** One change of the balance. */
+    /** One change of the balance, or of what is on hold. */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record StatementRowInfo(
             String kind,
@@ -37,7 +39,10 @@ public record AccountStatementInfo(
             long change,
             long fee,
             long balance,
-            HoldInfo.@Nullable HoldTermsInfo hold) {}
+            HoldInfo.@Nullable HoldTermsInfo hold,
+            long heldChange,
+            String shownAs,
+            String shownMemo) {}
 
     /** An account's coins, or one of its assets, after a block. */
     @JsonInclude(JsonInclude.Include.NON_NULL)

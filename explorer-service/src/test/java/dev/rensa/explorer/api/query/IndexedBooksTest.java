@@ -247,22 +247,21 @@ class IndexedBooksTest {
         EntryChoice january = EntryChoice.period("POINT", "2026-01-15", "2026-01", "Asia/Tokyo");
 
         ByteArrayOutputStream table = new ByteArrayOutputStream();
-        new AccountStatementTable(statements)
-                .write(statements.statement(address(ALICE), january, null, 1), january, table);
+        new AccountStatementTable(statements, address(ALICE), january, 1).write(table);
 
         assertThat(table.toString(StandardCharsets.UTF_8)
                         .replace("\"", "")
                         .lines()
                         .skip(1)
                         .map(line ->
-                                String.join(",", List.of(line.split(",", -1)).subList(0, 6))))
+                                String.join(",", List.of(line.split(",", -1)).subList(0, 5))))
                 .containsExactly(
-                        "2026-01-15 00:00:00,opening,POINT,,,2100.5",
-                        "2026-01-20 12:00:00,redeem,POINT,-100,0,2000.5",
-                        "2026-01-20 12:00:00,redeem,POINT,-20,0,1980.5",
-                        "2026-01-31 23:59:59,transfer,POINT,10,0,1990.5",
-                        "2026-01-31 23:59:59,expiry,POINT,-10,0,1980.5",
-                        "2026-01-31 23:59:59,closing,POINT,,,1980.5");
+                        "2026-01-15 00:00:00,opening,,2100.5,POINT",
+                        "2026-01-20 12:00:00,redeem,-100,2000.5,POINT",
+                        "2026-01-20 12:00:00,redeem,-20,1980.5,POINT",
+                        "2026-01-31 23:59:59,transfer,10,1990.5,POINT",
+                        "2026-01-31 23:59:59,expiry,-10,1980.5,POINT",
+                        "2026-01-31 23:59:59,closing,,1980.5,POINT");
         assertThat(statements
                         .statement(address(CAROL), EntryChoice.period("POINT", "2026-02", null, "+09:00"), null, 9)
                         .rows())
@@ -284,7 +283,7 @@ class IndexedBooksTest {
                         .statement(address(ALICE), EntryChoice.period(null, "2020-01", "2026-01", null), null, 9)
                         .rows())
                 .extracting(StatementRowInfo::kind)
-                .containsExactly("genesis", "out", "out");
+                .containsExactly("genesis", "out", "fee", "out", "fee");
     }
 
     @Test
@@ -332,11 +331,10 @@ class IndexedBooksTest {
 
         EntryChoice always = EntryChoice.period("POINT", "2026-01-01", "2030-01", "UTC");
         ByteArrayOutputStream table = new ByteArrayOutputStream();
-        new AccountStatementTable(statements)
-                .write(statements.statement(address(ALICE), always, null, 100), always, table);
+        new AccountStatementTable(statements, address(ALICE), always, 100).write(table);
         assertThat(table.toString(StandardCharsets.UTF_8).replace("\"", "").lines())
-                .allMatch(line -> line.split(",", -1).length == 13)
-                .anyMatch(line -> line.contains(",issue,") && line.endsWith(",earning,4712"));
+                .allMatch(line -> line.split(",", -1).length == 17)
+                .anyMatch(line -> line.contains(",issue,") && line.contains(",earning,4712,"));
     }
 
     @Test

@@ -11,6 +11,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
+import dev.rensa.explorer.api.view.AccountEntries;
 import dev.rensa.explorer.api.view.AccountHistoryInfo.EntryInfo;
 import dev.rensa.explorer.api.view.AccountStatementInfo;
 import dev.rensa.explorer.api.view.AccountStatementInfo.StatementRowInfo;
@@ -24,7 +25,6 @@ import dev.rensa.explorer.fixture.TestChain;
 import dev.rensa.explorer.fixture.TestWatch;
 import dev.rensa.explorer.index.ChainIndexer;
 import dev.rensa.explorer.index.ChainQueries;
-import dev.rensa.explorer.index.EntryFilter;
 import dev.rensa.explorer.index.TestDatabase;
 import dev.rensa.protocol.crypto.PrivateKey;
 import dev.rensa.protocol.crypto.PublicKey;
@@ -38,7 +38,7 @@ import dev.rensa.protocol.transaction.Leg;
 import dev.rensa.protocol.transaction.Transaction;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.UncheckedIOException;
+import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -47,10 +47,13 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -123,7 +126,7 @@ class IndexedHoldsTest {
                 .extracting(HoldStepInfo::kind, HoldStepInfo::sender, HoldStepInfo::height)
                 .containsExactly(tuple("hold", address(ALICE), 3L), tuple("take", address(CAROL), 4L));
         assertThat(openIds(ALICE, "outgoing")).isEmpty();
-        assertThat(rows(ALICE, unit)).containsExactly("hold -300", "release 60");
+        assertThat(rows(ALICE, unit)).containsExactly("hold -300 300", "release 60 -60", "take 0 -240");
         assertThat(rows(CAROL, unit)).containsExactly("take 240");
         assertThat(heights(ALICE, unit, "room 12", CAROL)).containsExactly(4L, 3L);
         assertThat(balance(ALICE, unit, 2) - balance(ALICE, unit, 3)).isEqualTo(unit.equals("RNS") ? 300 + FEE : 300);
@@ -141,7 +144,7 @@ class IndexedHoldsTest {
         assertThat(hold(terms))
                 .extracting("state", "terms.held.symbol", "terms.price.symbol", "returned")
                 .containsExactly("exchanged", unit, other, null);
-        assertThat(rows(ALICE, unit)).containsExactly("hold -300");
+        assertThat(rows(ALICE, unit)).containsExactly("hold -300 300", "take 0 -300");
         assertThat(rows(ALICE, other)).containsExactly("price 50");
         assertThat(rows(CAROL, unit)).containsExactly("take 300");
         assertThat(rows(CAROL, other)).containsExactly("price -50");
@@ -171,7 +174,7 @@ class IndexedHoldsTest {
         goBackTo(3);
         assertThat(hold(terms).steps()).extracting(HoldStepInfo::kind).containsExactly("hold");
         assertThat(openIds(ALICE, "outgoing")).hasSize(1);
-        assertThat(rows(ALICE, unit)).containsExactly("hold -300");
+        assertThat(rows(ALICE, unit)).containsExactly("hold -300 300");
 
         goBackTo(2);
         assertThatThrownBy(() -> hold(terms)).hasMessageContaining("No hold");
@@ -192,7 +195,7 @@ class IndexedHoldsTest {
 
         append(signed(BOB, new Release(terms)));
 
-        assertThat(rows(ALICE, "POINT")).containsExactly("hold -300", "expiry -700", "release 300", "expiry -300");
+        assertThat(rows(ALICE, "POINT")).containsExactly("hold -300 300", "expiry -700", "expiry 0 -300");
         assertThat(statements
                         .statement(address(ALICE), EntryChoice.period("POINT", null, "2026-01", "+09:00"), null, 9)
                         .closing())
@@ -240,8 +243,65 @@ class IndexedHoldsTest {
         assertThat(reader.account(address(ALICE)))
                 .extracting("receivedCount", "received")
                 .containsExactly(1L, BigInteger.valueOf(80));
-        assertThat(table(ALICE)).startsWith("release,60,0", "release,20,0", "self,0,7", "hold,-300,0", "hold,-20,0");
-        assertThat(table(CAROL)).containsExactly("self,0,7", "take,240,0", "in,1000,0");
+        assertThat(lines(ALICE, "RNS"))
+                .startsWith("take -240 -240", "release 0 -20", "release 0 -60", "hold 0 20", "hold 0 300", "fee -7 0");
+        assertThat(lines(CAROL, "RNS")).containsExactly("take 240 0", "fee -7 0", "payment 1000 0");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"RNS", "POINT"})
+    void shouldShowAWholeTakeOnItsDayWithWhatWasOnHold(String unit) throws IOException {
+        HoldTerms terms = terms(leg(unit, 300), Leg.NONE, FAR);
+        append(signed(ALICE, new Place(terms), new Place(terms(leg(unit, 20), Leg.NONE, FAR))));
+        long later = START + Duration.ofDays(2).toMillis();
+        index(chain.withAt(later, signed(CAROL, new Take(terms, 300)))
+                .withAt(later + Duration.ofDays(1).toMillis(), signed(ALICE, place(unit, 1))));
+        EntryChoice day = EntryChoice.period(unit, "2026-01-29", "2026-01-29", "+09:00");
+
+        assertThat(statements.statement(address(ALICE), day, null, 9))
+                .extracting("openingHeld", "closingHeld")
+                .containsExactly(320L, 20L);
+        assertThat(table(day, unit)).containsExactly("opening 320", "take -300 20 -300", "closing 20");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"RNS", "POINT"})
+    void shouldListOnlyWhatMovedInTheChosenAsset(String unit) {
+        String other = unit.equals("RNS") ? "POINT" : "RNS";
+        HoldTerms terms = terms(leg(unit, 300), leg(other, 50), FAR);
+        append(signed(ALICE, new Place(terms)));
+        assertThat(lines(CAROL, "all")).startsWith("transaction");
+        assertThat(lines(CAROL, unit)).hasSize(1);
+
+        append(signed(CAROL, new Take(terms, 300)));
+
+        assertThat(lines(ALICE, unit))
+                .startsWith("take -300 -300", "hold 0 300")
+                .doesNotContain("price 50 0");
+        assertThat(lines(ALICE, other)).startsWith("price 50 0").doesNotContain("hold 0 300");
+        assertThat(lines(ALICE, "all")).startsWith("take -300 -300", "price 50 0", "hold 0 300", "fee -7 0");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"RNS", "POINT"})
+    void shouldListEntriesThatAddUpToTheBalanceAcrossPages(String unit) {
+        append(IntStream.range(0, 30)
+                .mapToObj(it -> signed(ALICE, place(unit, it)))
+                .toArray(Transaction[]::new));
+        index(chain.withAt(
+                FEBRUARY,
+                IntStream.range(30, 60)
+                        .mapToObj(it -> signed(ALICE, place("RNS", it)))
+                        .toArray(Transaction[]::new)));
+
+        for (String asset : List.of(unit, "all")) {
+            assertThat(entries(ALICE, asset).stream()
+                            .flatMap(line -> Stream.ofNullable(line.change()))
+                            .filter(change -> change.symbol().equals(unit))
+                            .mapToLong(change -> change.net() - change.held())
+                            .sum())
+                    .isEqualTo(balance(ALICE, unit, chain.height()));
+        }
     }
 
     @Test
@@ -357,25 +417,48 @@ class IndexedHoldsTest {
                 .isEqualTo(statement.closing());
         return statement.rows().stream()
                 .filter(row -> row.hold() != null || row.kind().equals("expiry"))
-                .map(row -> row.kind() + " " + row.change())
+                .map(row -> row.kind() + " " + row.change() + (row.heldChange() == 0 ? "" : " " + row.heldChange()))
                 .toList();
     }
 
-    /** Direction, amount and fee of each row of the table of coins. */
-    private List<String> table(PrivateKey account) {
+    /** The kind of each of Alice's rows, and its last amounts: the change on hold, what is on hold, and gain or loss. */
+    private List<String> table(EntryChoice choice, String unit) throws IOException {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
-        try {
-            new HistoryCsv(database.accountHistory())
-                    .write(reader.cursor(), account.publicKey(), EntryFilter.COINS, out);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        new AccountStatementTable(statements, address(ALICE), choice, 1).write(out);
         return out.toString(StandardCharsets.UTF_8)
+                .replace("\"", "")
                 .lines()
                 .skip(1)
-                .map(line -> line.split(",", -1))
-                .map(cells -> String.join(",", cells[4], cells[6], cells[7]))
+                .map(line -> List.of(line.split(",", -1)))
+                .map(cells -> cells.subList(13, 16).stream()
+                        .filter(cell -> !cell.isEmpty())
+                        .map(cell -> new BigDecimal(cell)
+                                .movePointRight(unit.equals("RNS") ? 8 : 1)
+                                .toPlainString())
+                        .collect(Collectors.joining(" ", cells.get(1) + " ", "")))
                 .toList();
+    }
+
+    /** Kind, gain or loss, and the change on hold of each line of the account's page. */
+    private List<String> lines(PrivateKey account, String asset) {
+        return entries(account, asset).stream()
+                .map(line -> Optional.ofNullable(line.change())
+                        .map(it -> it.kind() + " " + it.net() + " " + it.held())
+                        .orElse("transaction"))
+                .toList();
+    }
+
+    private List<AccountEntries.Line> entries(PrivateKey account, String asset) {
+        EntryReader entries = new EntryReader(
+                database.accountHistory(), database.assets(), database.queries(), reader, accounts, assets);
+        List<AccountEntries.Line> lines = new ArrayList<>();
+        String next = null;
+        do {
+            AccountEntries page = entries.entries(address(account), EntryChoice.period(asset, null, null, null), next);
+            lines.addAll(page.lines());
+            next = page.next();
+        } while (next != null);
+        return lines;
     }
 
     private List<Long> heights(

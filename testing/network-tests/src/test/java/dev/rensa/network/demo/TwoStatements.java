@@ -18,7 +18,6 @@ import dev.rensa.network.cluster.Await;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -126,7 +125,9 @@ final class TwoStatements {
                     .as("%s %s", figure, what)
                     .isEqualTo(own.json().object(figure).number("amount"));
         }
-        assertThat(other.list("rows", TwoStatements::change)).as(what).isEqualTo(changes(rows));
+        assertThat(other.list("rows", TwoStatements::change))
+                .as(what)
+                .isEqualTo(rows.stream().map(TwoStatements::changeInWallet).toList());
         if (unit.equals(ASSET)) {
             assertThat(other.list("rows", Reason::of))
                     .as(what)
@@ -146,21 +147,15 @@ final class TwoStatements {
                 row.number("balance"));
     }
 
-    /** The wallet shows the fee of a payment in a row of its own, and the explorer in the payment's row. */
-    private static List<Change> changes(List<JsonObject> rows) {
-        List<Change> changes = new ArrayList<>();
-        for (JsonObject row : rows) {
-            Optional<String> transaction = row.findText("transactionId");
-            long amount = row.number("amount");
-            long fee = row.text("kind").equals("fee") ? -amount : 0;
-            if (fee > 0 && !changes.isEmpty() && changes.getLast().transaction().equals(transaction)) {
-                amount += changes.removeLast().amount();
-            }
-            long balance = row.object("balance").number("amount");
-            changes.add(
-                    new Change(row.number("atMillis"), row.findNumber("height"), transaction, amount, fee, balance));
-        }
-        return changes;
+    private static Change changeInWallet(JsonObject row) {
+        long amount = row.number("amount");
+        return new Change(
+                row.number("atMillis"),
+                row.findNumber("height"),
+                row.findText("transactionId"),
+                amount,
+                row.text("kind").equals("fee") ? -amount : 0,
+                row.object("balance").number("amount"));
     }
 
     private static WalletReport ofWallet(RensaWallet wallet, String unit, Instant from, Instant until) {
