@@ -69,6 +69,11 @@ public final class Rensa implements AutoCloseable {
         return new PaymentJournal(calls);
     }
 
+    /** Every change of a balance of all wallets. */
+    public EntryBook entries() {
+        return new EntryBook(calls, HttpCall::get);
+    }
+
     /** The assets of the network, and their statements. */
     public AssetCatalog assets() {
         return new AssetCatalog(calls);

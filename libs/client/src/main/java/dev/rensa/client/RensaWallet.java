@@ -261,6 +261,11 @@ public final class RensaWallet {
         return calls.received(get("received"), where);
     }
 
+    /** Every change of its balances, whoever has signed it. */
+    public EntryBook entries() {
+        return new EntryBook(calls, this::get);
+    }
+
     /** The balance of the coin or of one asset at the end of a day. */
     public DatedBalance balanceAt(LocalDate day, ZoneId zone, Where what) {
         return balanceAt(what.with("at", day.toString()).zone(zone));

@@ -27,6 +27,11 @@ public final class EventSelection {
         return of("received.final", "asset-received.final");
     }
 
+    /** Every change of a balance. Add up the entries of these events, each id once. */
+    public static EventSelection entries() {
+        return of("entry");
+    }
+
     /** Subjects such as {@code received}, or single types such as {@code asset-transfer.failed}. */
     public static EventSelection of(String... types) {
         if (types.length == 0) {

@@ -2,13 +2,14 @@ package dev.rensa.client.event;
 
 import dev.rensa.client.amount.Coins;
 import dev.rensa.client.json.JsonObject;
+import dev.rensa.client.view.Entry;
 import dev.rensa.client.view.OperationDetails;
 import dev.rensa.client.view.PaymentState;
 import java.util.List;
 import java.util.Optional;
 
 /**
- * A step of a sent or received payment, or a gap in the stream.
+ * An entry, a step of a sent or received payment, or a gap in the stream.
  *
  * @param id from a stream, the position at which to resume. From a webhook, the id that is the same in every attempt
  * @param json all its fields
@@ -28,6 +29,11 @@ public record RensaEvent(String id, JsonObject json) {
      */
     public boolean isGap() {
         return type().equals(GAP);
+    }
+
+    /** The entry of {@code entry.final} or {@code entry.reversed}; empty for other types. */
+    public Optional<Entry> entry() {
+        return type().startsWith("entry.") ? Optional.of(new Entry(json)) : Optional.empty();
     }
 
     /** Whether a wallet received this payment, in coins or in assets. */

@@ -83,6 +83,11 @@ public record Where(JsonObject parameters) {
         return with("counterparty", address);
     }
 
+    /** Entries of this kind, such as {@code fee} or {@code take}. */
+    public Where kind(String kind) {
+        return with("kind", kind);
+    }
+
     /** Of the account with this index. */
     public Where account(int index) {
         return with("account", index);
