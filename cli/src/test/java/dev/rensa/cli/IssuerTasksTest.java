@@ -25,6 +25,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Moving in, undoing sales, closing a month, and recovering an asset. */
 class IssuerTasksTest {
@@ -320,44 +322,74 @@ class IssuerTasksTest {
     }
 
     @Test
-    void shouldShowTheFreezesOfAHolderAndTheLastDaysOfAPayment() {
-        String transfers =
-                "{'transfers':[{'id':'p','walletId':'%s','state':'final','createdAtMillis':%d,'operations':[%s]}]}";
-        wallet.on("GET /wallets/w1/received", "{'received':[]}")
-                .on("GET /wallets/w1/transfers", transfers.formatted("w1", 1, """
-                        {'kind':'redeem','symbol':'POINT','quantity':'7','lots':[{'lastDay':'2027-03-31','quantity':'5'},{'quantity':'2'}]}"""))
-                .on("GET /transfers?asset=all&counterparty=rns1p1", transfers.formatted("c", 2, """
-                        {'kind':'freeze','symbol':'POINT','holder':'rns1p1'},{'kind':'unfreeze','symbol':'POINT','holder':'rns1p2'}"""));
+    void shouldShowTheLastDaysOfASentPayment() {
+        wallet.on("GET /wallets/w1/transfers", """
+                {'transfers':[{'id':'p','walletId':'w1','state':'final','createdAtMillis':1,'operations':[
+                {'kind':'redeem','symbol':'POINT','quantity':'7','lots':[{'lastDay':'2027-03-31','quantity':'5'},{'quantity':'2'}]}]}]}""");
 
-        assertThat(run("history 1"))
-                .containsSubsequence("EXPIRY DATE", " freeze", "sale", "2027-03-31 (5), never (2)")
-                .doesNotContain("unfreeze", "may be missing");
+        assertThat(run("history 1 --sent")).containsSubsequence("EXPIRY DATE", "sale", "2027-03-31 (5), never (2)");
     }
 
     @Test
     void shouldListARefundWithItsOrderNumber() {
         String id = "9f".repeat(16);
-        wallet.on("GET /wallets/w1/received", "{'received':[]}")
-                .on("GET /transfers?asset=all&counterparty=rns1p1", "{'transfers':[]}")
-                .on("GET /wallets/w1/transfers", """
+        wallet.on("GET /wallets/w1/transfers", """
                         {'transfers':[{'id':'p','walletId':'w1','state':'final','createdAtMillis':1,'operations':[
                         {'kind':'revoke','symbol':'POINT','quantity':'5','memo':'4712 %1$s'},
                         {'kind':'refund','symbol':'POINT','quantity':'120','memo':'4712 %1$s'}]}]}""".formatted(id));
 
-        assertThat(run("history 1"))
+        assertThat(run("history 1 --sent"))
                 .containsSubsequence("refund", "120", "4712", "take-back")
                 .doesNotContain(id);
-        assertThat(run("history 1 --json")).contains(id);
+        assertThat(run("history 1 --sent --json")).contains(id);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"RNS", "POINT"})
+    void shouldListOpenPaymentsAboveWhatMoved(String symbol) {
+        String open = "{'id':'%s','state':'%s','createdAtMillis':1,'amount':1,'memo':'%s'}";
+        wallet.on(
+                        "GET /wallets/w1/transfers?asset=all&state=open",
+                        "{'transfers':[%s,%s]}"
+                                .formatted(
+                                        open.formatted("p2", "submitted", "rent"),
+                                        open.formatted("p1", "mined", "twice")))
+                .on("GET /wallets/w1/entries", """
+                        {'entries':[
+                        {'kind':'take','atMillis':2,'symbol':'%1$s','quantity':'0','heldQuantity':'-2.4','netQuantity':'-2.4',
+                         'counterparty':'rns1pcafe','memo':'room 12','final':false,'transferId':'p1'},
+                        {'kind':'hold','atMillis':1,'symbol':'%1$s','quantity':'-3','heldQuantity':'3','netQuantity':'0',
+                         'counterparty':'rns1pcafe','memo':'room 12','final':true}]}""".formatted(symbol));
+
+        assertThat(run("history 1").replaceAll(" +", " "))
+                .containsSubsequence(
+                        "submitted rent",
+                        "WHAT GAIN OR LOSS ON HOLD WITH STATE MEMO\n",
+                        "take -2.4 -2.4 " + symbol + " cafe mined room 12",
+                        "hold +3 " + symbol + " cafe final")
+                .doesNotContain("twice");
+        assertThat(run("history 1 --state final")).contains("+3").doesNotContain("take", "rent");
+        assertThat(run("history 1 --state mined")).contains("take").doesNotContain("+3", "rent");
+        assertThat(run("history 1 --json"))
+                .contains("\"open\":[{\"id\":\"p2\"", "\"entries\":[{\"kind\":\"take\"")
+                .doesNotContain("\"payments\"");
     }
 
     @Test
-    void shouldSayThatAHistoryMayLackReceivedPayments() {
-        wallet.on("GET /wallets/w1/received", "{'received':[],'incompleteUpToHeight':70}")
-                .on("GET /wallets/w1/transfers", "{'transfers':[]}")
-                .on("GET /transfers?asset=all&counterparty=rns1p1", "{'transfers':[]}");
+    void shouldSayThatAHistoryMayLackEntries() {
+        wallet.on("GET /entries", "{'entries':[],'incompleteUpToHeight':70,'searching':true}");
 
-        assertThat(run("history 1")).contains("up to block 70 may be missing");
-        assertThat(run("history 1 --json")).contains("\"incompleteUpToHeight\":70");
+        assertThat(run("history")).contains("up to block 70 may be missing", "still reading");
+        assertThat(run("history --json")).contains("\"incompleteUpToHeight\":70", "\"searching\":true");
+    }
+
+    @Test
+    void shouldListOrphanedPaymentsWhichHaveNoEntries() {
+        wallet.on(
+                "GET /wallets/w1/received?asset=all&state=orphaned",
+                "{'received':[{'id':'r','state':'orphaned','atMillis':1,'amount':1,'memo':'gone'}]}");
+
+        assertThat(run("history 1 --state orphaned")).contains("orphaned", "gone");
     }
 
     @Test

@@ -352,7 +352,7 @@ class RensaCliTest {
         String sent = PAYMENT.formatted("final").replace("}", ",'amount':1,'blockAtMillis':1800014400000}");
         wallet.on("GET /transfers?asset=all&from=2027-01-01&zone=UTC&time=block", "{'transfers':[" + sent + "]}");
 
-        assertThat(run("history --from 2027-01-01 --zone UTC").out()).contains("2027-01-15 12:00");
+        assertThat(run("history --sent --from 2027-01-01 --zone UTC").out()).contains("2027-01-15 12:00");
     }
 
     @ParameterizedTest

@@ -4,10 +4,13 @@ import dev.rensa.cli.session.PeriodOptions;
 import dev.rensa.cli.session.WalletSession;
 import dev.rensa.cli.terminal.CommandFailure;
 import dev.rensa.cli.terminal.ExitStatus;
+import dev.rensa.cli.terminal.Terminal;
 import dev.rensa.cli.terminal.TextTable;
+import dev.rensa.client.EntryBook;
 import dev.rensa.client.RensaWallet;
 import dev.rensa.client.json.JsonObject;
 import dev.rensa.client.request.Where;
+import dev.rensa.client.view.Entry;
 import dev.rensa.client.view.KeyedRequest;
 import dev.rensa.client.view.Page;
 import dev.rensa.client.view.Payment;
@@ -17,6 +20,7 @@ import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -24,13 +28,11 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Finds payments. */
+/** Lists entries and open payments, or the payments in one state. */
 public final class HistoryCommand {
 
-    private static final Set<PaymentState> OF_RECEIVED =
-            Set.of(PaymentState.MINED, PaymentState.FINAL, PaymentState.ORPHANED);
-
     private static final String INCOMPLETE = "incompleteUpToHeight";
+    private static final String SEARCHING = "searching";
     private static final String MAY_BE_PAID = "mayBePaid";
 
     private HistoryCommand() {}
@@ -38,8 +40,8 @@ public final class HistoryCommand {
     @Command(
             name = "history",
             description = {
-                "List what a wallet has sent and received, and its freezes, newest first.",
-                "Without a wallet, it lists what all wallets have sent."
+                "List every change of a wallet's balances, newest first, and its open payments above them.",
+                "Without a wallet, it lists those of all wallets."
             },
             footer = {
                 "history hanako --memo \"order 4711\"",
@@ -58,39 +60,113 @@ public final class HistoryCommand {
         ZoneId zone = chosenZone == null ? ZoneId.systemDefault() : chosenZone;
         RensaWallet wallet = name == null ? null : session.names().wallet(name);
         Where where = period.limit(filters.where(session), session.today(zone), zone);
+        Search search = new Search(wallet, where, period.isGiven(), zone, wantsIds || filters.lost, session);
+        if (filters.state == PaymentState.ORPHANED) {
+            showOrphaned(search, listing);
+        } else if (filters.selectSent()) {
+            showSent(search, filters.lost, listing);
+        } else {
+            showEntries(search, filters.state, listing);
+        }
+    }
+
+    /** What is asked for, of one wallet or of all. */
+    private record Search(
+            @Nullable RensaWallet wallet,
+            Where where,
+            boolean hasPeriod,
+            ZoneId zone,
+            boolean withIds,
+            WalletSession session) {
+
+        Page<Payment> sent(Where what) {
+            Where dated = hasPeriod ? what.with("time", "block") : what;
+            return wallet == null ? session.rensa().payments().sent(dated) : wallet.sent(dated);
+        }
+
+        Page<Received> received() {
+            return wallet == null ? session.rensa().payments().received(where) : wallet.received(where);
+        }
+
+        Page<Entry> entries() {
+            EntryBook book = wallet == null ? session.rensa().entries() : wallet.entries();
+            return book.list(new Where(where.parameters().with("state", null)));
+        }
+
+        TextTable table(List<HistoryLine> lines) {
+            return HistoryLine.table(lines, zone, withIds, session);
+        }
+    }
+
+    /** The open payments are read first, so that one which becomes final meanwhile is in either list. */
+    private static void showEntries(Search search, @Nullable PaymentState state, Listing listing) {
+        Terminal terminal = search.session().terminal();
+        List<Payment> sent =
+                state == null ? listing.take(search.sent(search.where().open()).all()) : List.of();
+        Page<Entry> page = search.entries();
+        Stream<Entry> all = page.all();
+        List<Entry> entries = listing.take(
+                state == null
+                        ? all
+                        : state == PaymentState.FINAL
+                                ? all.filter(Entry::isFinal)
+                                : all.takeWhile(it -> !it.isFinal()));
+        Set<String> booked =
+                entries.stream().flatMap(it -> it.paymentId().stream()).collect(Collectors.toSet());
+        List<HistoryLine> open = sent.stream()
+                .filter(payment -> !booked.contains(payment.id()))
+                .map(HistoryLine::of)
+                .toList();
+        Object gap = page.json().find(INCOMPLETE).orElse(null);
+        boolean isSearching = page.json().flag(SEARCHING);
+        if (!open.isEmpty()) {
+            terminal.say("Open payments:");
+            terminal.say(search.table(open));
+            terminal.say("Entries:");
+        }
+        listing.show(
+                JsonObject.EMPTY
+                        .with(INCOMPLETE, gap)
+                        .with(SEARCHING, isSearching ? true : null)
+                        .with("open", open.stream().map(HistoryLine::json).toList()),
+                "entries",
+                entries.stream().map(Entry::json).toList(),
+                EntryTable.of(
+                        terminal.wantsJson() ? List.of() : entries,
+                        search.zone(),
+                        search.wallet() == null,
+                        search.withIds(),
+                        search.session()),
+                terminal);
+        if (gap != null) {
+            terminal.say("Entries up to block " + gap + " may be missing, because the nodes lack old blocks. Add a node"
+                    + " with all blocks to rensa.wallet.nodes.");
+        }
+        if (isSearching) {
+            terminal.say("The wallet is still reading the past of some accounts, so their entries may be missing.");
+        }
+    }
+
+    private static void showOrphaned(Search search, Listing listing) {
+        List<HistoryLine> lines = listing.take(search.received().all().map(HistoryLine::of));
+        listing.show(
+                "payments",
+                lines.stream().map(HistoryLine::json).toList(),
+                search.table(lines),
+                search.session().terminal());
+    }
+
+    private static void showSent(Search search, boolean isLost, Listing listing) {
+        WalletSession session = search.session();
         // The status comes first, because the recovery may end after the list was read.
-        Optional<String> recovery = filters.lost ? recoveryOf(session) : Optional.empty();
-        List<KeyedRequest> requests = List.of();
-        boolean mayBePaid = false;
-        List<Payment> sent = List.of();
-        if (filters.state != PaymentState.ORPHANED) {
-            Where what = period.isGiven() ? where.with("time", "block") : where;
-            Page<Payment> first = wallet == null ? session.rensa().payments().sent(what) : wallet.sent(what);
-            requests = KeyedRequest.in(first);
-            mayBePaid = KeyedRequest.mayBePaid(first);
-            sent = listing.take(first.all());
-        }
-        Page<Received> page = wallet != null && filters.permitReceived() ? wallet.received(where) : null;
-        List<Received> received = page == null ? List.of() : listing.take(page.all());
-        List<HistoryLine> payments = HistoryLine.merge(
-                sent.stream().map(HistoryLine::of).toList(),
-                received.stream().map(HistoryLine::of).toList());
-        List<HistoryLine> standings =
-                wallet != null && filters.permitStandings() && session.status().hasAssets()
-                        ? standings(wallet, where, period.isGiven(), listing.limit, session)
-                        : List.of();
-        List<HistoryLine> lines = listing.take(HistoryLine.merge(payments, standings).stream());
+        Optional<String> recovery = isLost ? recoveryOf(session) : Optional.empty();
+        Page<Payment> first = search.sent(search.where());
+        List<KeyedRequest> requests = KeyedRequest.in(first);
+        boolean mayBePaid = KeyedRequest.mayBePaid(first);
+        List<HistoryLine> lines = listing.take(first.all().map(HistoryLine::of));
         recovery.ifPresent(detail -> reportRecovery(detail, lines.isEmpty(), session));
-        boolean withIds = wantsIds || filters.lost;
-        String lastDay = lines.stream().anyMatch(line -> line.hasLastDays(session)) ? "EXPIRY DATE" : "";
-        TextTable table = new TextTable(2)
-                .row("TIME", "WHAT", "AMOUNT", "", "FROM", "TO", "STATE", "MEMO", lastDay, withIds ? "ID" : "");
-        if (!session.terminal().wantsJson()) {
-            lines.forEach(line -> line.addTo(table, zone, withIds, session));
-        }
-        Object gap = page == null ? null : page.json().find(INCOMPLETE).orElse(null);
         List<JsonObject> items = lines.stream().map(HistoryLine::json).toList();
-        JsonObject others = JsonObject.EMPTY.with(INCOMPLETE, gap);
+        JsonObject others = JsonObject.EMPTY;
         if (mayBePaid) {
             others = others.with(MAY_BE_PAID, true);
             listing.sayIfEmpty("The wallet's database has no payment with this idempotency key.");
@@ -100,16 +176,11 @@ public final class HistoryCommand {
                     "requests", requests.stream().map(KeyedRequest::json).toList());
             listing.sayIfEmpty("This idempotency key was used:");
         }
-        listing.show(others, "payments", items, table, session.terminal());
+        listing.show(others, "payments", items, search.table(lines), session.terminal());
         requests.forEach(request -> session.terminal().say(describe(request)));
         if (mayBePaid) {
             String warning = "This key may have been paid: the ledger has payments that the wallet's database lacks, as"
                     + " after a restore. Do not pay by hand. Repeat the request with this key.";
-            session.terminal().say(warning);
-        }
-        if (gap != null) {
-            String warning = "Received payments up to block " + gap + " may be missing, because the nodes lack old"
-                    + " blocks. Add a node with all blocks to rensa.wallet.nodes.";
             session.terminal().say(warning);
         }
     }
@@ -136,22 +207,6 @@ public final class HistoryCommand {
         session.terminal().say(message);
     }
 
-    /**
-     * A freeze is no received payment, so it is found among the requests that name the wallet's first account. The others
-     * of these requests are lines of the list too, so older ones than the limit would not be shown.
-     */
-    private static List<HistoryLine> standings(
-            RensaWallet wallet, Where where, boolean hasPeriod, int limit, WalletSession session) {
-        Where naming = where.counterparty(wallet.address());
-        return session.rensa()
-                .payments()
-                .sent(hasPeriod ? naming.with("time", "block") : naming)
-                .all()
-                .limit(limit + 1L)
-                .flatMap(payment -> HistoryLine.ofStanding(payment, wallet).stream())
-                .toList();
-    }
-
     /** All conditions must hold. */
     static final class Filters {
 
@@ -162,6 +217,9 @@ public final class HistoryCommand {
         @Option(names = "--state", paramLabel = "STATE", description = "such as submitted, final, failed or expired")
         @Nullable
         PaymentState state;
+
+        @Option(names = "--sent", description = "sent, in any state; also what changes no balance, such as a freeze")
+        boolean sent;
 
         @Option(names = "--lost", description = "sent, lost in a restore of the ledger, and not paid again")
         boolean lost;
@@ -209,16 +267,10 @@ public final class HistoryCommand {
             return key == null ? where : where.idempotencyKey(key);
         }
 
-        private boolean isOnlyForSent() {
-            return key != null || lost || open || unpaid;
-        }
-
-        boolean permitStandings() {
-            return !isOnlyForSent() && party == null && state != PaymentState.ORPHANED;
-        }
-
-        boolean permitReceived() {
-            return !isOnlyForSent() && (state == null || OF_RECEIVED.contains(state));
+        /** Entries are mined or final. Only sent payments have the other states. */
+        boolean selectSent() {
+            boolean isOfEntries = state == null || state == PaymentState.MINED || state == PaymentState.FINAL;
+            return sent || key != null || lost || open || unpaid || !isOfEntries;
         }
     }
 }

@@ -3,20 +3,13 @@ package dev.rensa.cli.command;
 import dev.rensa.cli.session.WalletSession;
 import dev.rensa.cli.terminal.Display;
 import dev.rensa.cli.terminal.TextTable;
-import dev.rensa.client.RensaWallet;
 import dev.rensa.client.json.JsonObject;
-import dev.rensa.client.view.OperationDetails;
 import dev.rensa.client.view.Payment;
 import dev.rensa.client.view.Received;
 import java.time.Instant;
 import java.time.ZoneId;
-import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.Deque;
 import java.util.List;
-import java.util.Optional;
-import java.util.Set;
 
 /**
  * A sent or received payment in a list.
@@ -34,47 +27,23 @@ record HistoryLine(JsonObject json, Instant time) {
         return new HistoryLine(payment.json().with("direction", "received"), payment.time());
     }
 
-    /** What an issuer's request changes about the standing of a wallet's accounts, if anything. */
-    static Optional<HistoryLine> ofStanding(Payment payment, RensaWallet wallet) {
-        List<JsonObject> changes = payment.operations().stream()
-                .filter(each -> Set.of("admit", "freeze", "unfreeze").contains(each.kind()))
-                .filter(each ->
-                        each.holder().filter(wallet.addresses()::contains).isPresent())
-                .map(OperationDetails::json)
-                .toList();
-        return changes.isEmpty() || payment.walletId().equals(wallet.id())
-                ? Optional.empty()
-                : Optional.of(new HistoryLine(
-                        payment.json().with("direction", "standing").with("operations", changes),
-                        of(payment).time()));
-    }
-
-    /** Both lists and the result begin with the newest. */
-    static List<HistoryLine> merge(List<HistoryLine> one, List<HistoryLine> other) {
-        Deque<HistoryLine> left = new ArrayDeque<>(one);
-        Deque<HistoryLine> right = new ArrayDeque<>(other);
-        List<HistoryLine> merged = new ArrayList<>();
-        while (!left.isEmpty() && !right.isEmpty()) {
-            merged.add((right.getFirst().isAfter(left.getFirst()) ? right : left).removeFirst());
+    static TextTable table(List<HistoryLine> lines, ZoneId zone, boolean withIds, WalletSession session) {
+        String lastDay = lines.stream().anyMatch(line -> line.hasLastDays(session)) ? "EXPIRY DATE" : "";
+        TextTable table = new TextTable(2)
+                .row("TIME", "WHAT", "AMOUNT", "", "FROM", "TO", "STATE", "MEMO", lastDay, withIds ? "ID" : "");
+        if (!session.terminal().wantsJson()) {
+            lines.forEach(line -> line.addTo(table, zone, withIds, session));
         }
-        merged.addAll(left);
-        merged.addAll(right);
-        return merged;
+        return table;
     }
 
-    /** Heights decide where they can, because blocks can have the same time. */
-    private boolean isAfter(HistoryLine other) {
-        boolean bothMined = json.has("height") && other.json.has("height");
-        return bothMined ? json.number("height") > other.json.number("height") : time.isAfter(other.time);
-    }
-
-    boolean hasLastDays(WalletSession session) {
+    private boolean hasLastDays(WalletSession session) {
         return PaymentPart.of(json, session).stream()
                 .anyMatch(part -> !part.lastDays().isEmpty());
     }
 
     /** Adds one row for coins, or one for each operation and each leg of a hold. */
-    void addTo(TextTable table, ZoneId zone, boolean withId, WalletSession session) {
+    private void addTo(TextTable table, ZoneId zone, boolean withId, WalletSession session) {
         boolean isFirst = true;
         List<PaymentPart> parts = PaymentPart.of(json, session).stream()
                 .sorted(Comparator.comparing(part -> part.label().secondary()))

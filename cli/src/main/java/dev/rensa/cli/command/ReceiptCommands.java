@@ -93,7 +93,7 @@ public final class ReceiptCommands {
     private static String withMemo(@Nullable String memo, WalletSession session) {
         if (memo == null) {
             throw CommandFailure.usage("Name the payment by its id or with --memo. "
-                    + session.terminal().command("history --ids") + " shows both.");
+                    + session.terminal().command("history --sent --ids") + " shows both.");
         }
         PaymentJournal payments = session.rensa().payments();
         Where where = Where.any().memo(memo).state(PaymentState.FINAL);
@@ -104,7 +104,7 @@ public final class ReceiptCommands {
         }
         if (found.size() != 1) {
             throw CommandFailure.usage((found.isEmpty() ? "No final payment has" : "Several payments have")
-                    + " this memo. Give an id from " + session.terminal().command("history --ids")
+                    + " this memo. Give an id from " + session.terminal().command("history --sent --ids")
                     + ", or from a shop's table.");
         }
         return found.getFirst();

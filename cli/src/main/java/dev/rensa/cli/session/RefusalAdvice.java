@@ -94,11 +94,11 @@ final class RefusalAdvice {
             case "not-member" -> "The issuer can change that with " + terminal.command("admit") + ".";
             case "not-guardian" ->
                 terminal.command("guardian appoint") + " does that with the guardian's recovery words.";
-            case "not-a-sale" -> terminal.command("history --ids") + " shows the ids of payments.";
+            case "not-a-sale" -> terminal.command("history --sent --ids") + " shows the ids of payments.";
             case "not-transferable" -> withoutTransfer();
             case "not-controllable" -> "Only an asset that was created with --controllable permits this.";
             case "symbol-taken" -> terminal.command("asset list") + " shows the symbols that are in use.";
-            case "unknown-transfer" -> terminal.command("history --ids") + " shows the ids.";
+            case "unknown-transfer" -> terminal.command("history --sent --ids") + " shows the ids.";
             case "unknown-approval" -> terminal.command("approval list") + " shows the ids.";
             case "order-undone" -> "Give a new --order.";
             case "order-cancelled" -> "A new purchase needs a new --order.";

@@ -175,7 +175,7 @@ class HoldsIT {
         Payment take = airline.sent(Where.any().idempotencyKey("deal")).items().getFirst();
         assertThat(run(0, "payment show " + take.id())).contains("take 2 RNS", "price 500 " + mile, "hold id " + id);
         assertThat(run(0, "history " + airline.id() + " --with " + cafe.address()))
-                .contains("hold 2 RNS", "asks 500 " + mile, "take 2 RNS", "price 500 " + mile);
+                .contains("take +2 RNS", "price -500 " + mile);
         Path genesis = Files.writeString(folder.resolve("genesis.json"), rensa.genesis());
         Path receipt = Files.writeString(
                 folder.resolve("receipt.json"), rensa.payments().receipt(take.id()));
