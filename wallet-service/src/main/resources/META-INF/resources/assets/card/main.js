@@ -3,7 +3,8 @@
 import { offerThemes } from "../theme.js";
 import { explain, post, takeKeyFrom } from "../wallet/api.js";
 import { copy, fillList, say, setOptional, setText, timeText } from "../wallet/dom.js";
-import { exact, grouped, show } from "../wallet/money.js";
+import { kindOf, showChange } from "../wallet/entries.js";
+import { exact, show } from "../wallet/money.js";
 import { expiryText, imageOf } from "./texts.js";
 
 /** The customer sees a sale while still at the counter. */
@@ -52,7 +53,7 @@ function showProblem(failure) {
   content.replaceChildren(closed.root);
 }
 
-function showCard({ label, code, qr, balances, sales }) {
+function showCard({ label, code, qr, balances, entries }) {
   parts.stale.hidden = true;
   setText(parts.label, label);
   setText(parts.code, code);
@@ -66,28 +67,21 @@ function showCard({ label, code, qr, balances, sales }) {
     show(item.sum, exact(balance.quantity), balance.symbol);
     setOptional(item.expiry, balance.frozen ? say("cardFrozen") : expiryText(balance));
   });
-  parts.empty.hidden = sales.length > 0;
-  fillList(parts.sales, sales, (sale) => `${sale.atMillis} ${sale.shopName} ${sale.order}`, () => copy("card-sale"), fillSale);
+  // The last list stays while the wallet is reading blocks.
+  if (entries) {
+    parts.empty.hidden = entries.length > 0;
+    fillList(parts.entries, entries, (entry) => entry.id, () => copy("card-entry"), fillEntry);
+  }
   if (!parts.root.isConnected) {
     content.replaceChildren(parts.root);
   }
 }
 
-function fillSale(item, sale) {
-  const [spent, earned, refunded, takenBack] = ["spent", "earned", "refunded", "takenBack"].map((name) => exact(sale[name].quantity));
-  setText(item.shop, sale.shopName ?? say("shop"));
-  setText(item.time, timeText(sale.atMillis));
-  item.spent.hidden = spent === 0n;
-  item.earned.hidden = earned === 0n;
-  show(item.spent, -spent, sale.symbol);
-  show(item.earned, earned, sale.symbol, "+");
-  item.spent.classList.toggle("gone", refunded === spent);
-  item.earned.classList.toggle("gone", takenBack === earned);
-  const undone = [
-    refunded > 0n && say("saleReturned", grouped(refunded)),
-    takenBack > 0n && say("saleTakenBack", grouped(takenBack)),
-  ];
-  setOptional(item.undone, undone.filter(Boolean).join(" · "));
+function fillEntry(item, entry) {
+  setText(item.what, [kindOf(entry), entry.shopName].filter(Boolean).join(" · "));
+  setText(item.time, timeText(entry.atMillis));
+  showChange(item.amount, entry, entry.symbol);
+  item.open.hidden = !entry.open;
 }
 
 takeKeyFrom(() => null);

@@ -1,16 +1,39 @@
-// The rows of a wallet's payments.
+// The rows of a wallet's history.
 import { memoOf, operationsOf, showSummary, sumsOf } from "./asset/operations.js";
 import { say, setOptional, setText, setTime } from "./dom.js";
-import { linkReceived, linkTransfer } from "./explorer.js";
-import { show } from "./money.js";
-import { showParty } from "./names.js";
-import { symbol } from "./network.js";
-import { showPayoutState, totalOf } from "./payouts.js";
+import { showChange, wordsOf } from "./entries.js";
+import { linkReceived, linkToExplorer, linkTransfer } from "./explorer.js";
+import { exact, show } from "./money.js";
+import { partyOf, showParty } from "./names.js";
+import { status, symbol } from "./network.js";
 import { isUnpaid, showReceivedState, showState } from "./states.js";
 
-/** A payment in a block has that block's time, as it has for its recipient and in statements. */
-export function timeOfSent(sent) {
-  return sent.blockAtMillis ?? sent.createdAtMillis;
+export function fillEntry(parts, entry, path) {
+  const { counterparty, transactionId, height } = entry;
+  const link = detailsOf(entry, path);
+  if (link) {
+    parts.link.href = link;
+  }
+  parts.to.title = counterparty ?? "";
+  setText(parts.to, wordsOf(entry, counterparty && partyOf(counterparty)));
+  showChange(parts.amount, entry, entry.symbol);
+  if (!entry.final) {
+    parts.amount.classList.remove("in");
+  }
+  const confirmations = height === undefined ? undefined : Math.max(1, status().followedHeight - height + 1);
+  showState(parts.state, { state: entry.final ? "final" : "mined", confirmations });
+  const page = transactionId ? `/tx/${transactionId}` : height !== undefined && `/block/${height}`;
+  linkToExplorer(parts.explorer, page, [entry.address, counterparty]);
+  setTime(parts.time, entry.atMillis);
+  setOptional(parts.memo, [entry.shownMemo ?? entry.memo, entry.reference].filter(Boolean).join(" · "));
+}
+
+/** The page of the coins that were received, or of the request. Other entries have only the explorer's. */
+function detailsOf({ kind, quantity, transactionId, transferId }, path) {
+  if (kind === "payment" && exact(quantity) > 0n) {
+    return `#${path}/received/${encodeURIComponent(transactionId)}`;
+  }
+  return transferId && `#/transfers/${encodeURIComponent(transferId)}`;
 }
 
 export function fillTransfer(parts, transfer) {
@@ -28,7 +51,8 @@ export function fillTransfer(parts, transfer) {
   showState(parts.state, transfer);
   parts.amount.classList.toggle("gone", isUnpaid(transfer.state));
   linkTransfer(parts.explorer, transfer);
-  setTime(parts.time, timeOfSent(transfer));
+  // A payment in a block has that block's time, as its entries have.
+  setTime(parts.time, transfer.blockAtMillis ?? transfer.createdAtMillis);
   setOptional(parts.memo, memoOf(transfer));
 }
 
@@ -53,14 +77,4 @@ export function fillReceived(parts, payment, path) {
     setTime(parts.time, payment.atMillis);
   }
   setOptional(parts.memo, memoOf(payment));
-}
-
-export function fillPayout(parts, payout, path) {
-  const issues = payout.kind === "issue";
-  const [total, unit] = totalOf(payout);
-  parts.link.href = `#${path}/payouts/${encodeURIComponent(payout.id)}`;
-  setText(parts.to, say(issues ? "issueRow" : "payoutRow", payout.lines.toLocaleString("en")));
-  show(parts.amount, issues ? total : -total, unit);
-  showPayoutState(parts.state, payout);
-  setTime(parts.time, payout.createdAtMillis);
 }

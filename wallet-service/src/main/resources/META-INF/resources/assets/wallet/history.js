@@ -1,8 +1,8 @@
-// What a wallet paid and received, as one list by time. A payout is one row, unless a search looks for its lines.
-import { get, query } from "./api.js";
+// A wallet's entries, with what is still open above them. Two more tabs list what it has received and requested.
+import { Problem, explain, get, query } from "./api.js";
 import { copy, fillList, say, setOptional, setText } from "./dom.js";
 import { clicks } from "./forms.js";
-import { fillPayout, fillReceived, fillTransfer, timeOfSent } from "./history-rows.js";
+import { fillEntry, fillReceived, fillTransfer } from "./history-rows.js";
 import { searchOf } from "./history-search.js";
 import { incomingOf } from "./incoming.js";
 import { sentence } from "./money.js";
@@ -16,22 +16,27 @@ const MOST_AT_ONCE = 100;
 const NONE = { items: [], more: false };
 const RECEIVED_STATES = ["mined", "final", "orphaned"];
 
-/** The payments in a wallet's view. Returns the view's `refresh` and `poll` for them. */
+/** The rest of the wallet's view works after these refusals. */
+const WITHOUT_ENTRIES = ["books-behind", "history-missing"];
+const FILLS = { entries: fillEntry, received: fillReceived, transfers: fillTransfer };
+
+/** The history in a wallet's view. Returns the view's `refresh` and `poll` for it. */
 export function historyOf(parts, path) {
   const loadIncoming = incomingOf(path);
   const history = { most: PAGE };
+  const chosen = () => parts.choice.elements.list.value;
   const refresh = async () => {
-    const filter = search.filter();
-    // Older payments are reloaded too, because a reorganisation can change them.
+    const [filter, list] = [search.filter(), chosen()];
+    // Older rows are reloaded too, because a reorganisation can change them.
     const [lists, scan, incoming] = await Promise.all([
-      readLists(path, filter, history.most),
+      status().network ? readLists(path, list, filter, history.most) : { open: NONE, page: NONE },
       status().network ? get("/received/search") : {},
       loadIncoming(),
     ]);
     await learnNames([lists, incoming]);
     // A slow answer must not replace the results of a later search.
-    if (filter === search.filter()) {
-      Object.assign(history, lists, { filter, scan, incoming });
+    if (filter === search.filter() && list === chosen()) {
+      Object.assign(history, lists, { list, filter, scan, incoming });
     }
     if (history.scan) {
       showHistory(parts, path, history);
@@ -42,74 +47,78 @@ export function historyOf(parts, path) {
     await learnNames(history.incoming);
     showHistory(parts, path, history);
   };
-  const search = searchOf(parts, path, () => {
+  const begin = () => {
     history.most = PAGE;
     return refresh();
-  });
+  };
+  const search = searchOf(parts, path, begin);
   clicks(parts.more, parts.trouble, () => {
     history.most += PAGE;
     return refresh();
   });
-  parts.choice.addEventListener("change", () => showHistory(parts, path, history));
-  return { refresh, poll: () => (history.scan.running ? refresh() : poll()) };
+  parts.choice.addEventListener("change", () => {
+    parts.stateField.hidden = chosen() === "entries";
+    begin().catch((failure) => explain(parts.trouble, failure));
+  });
+  // No event announces an entry that is not final, or the end of the reading.
+  const awaitsEntries = () =>
+    history.page.failure?.code === "books-behind" ||
+    history.open.items.some(({ state }) => state === "mined") ||
+    history.incoming.payments.some((payment) => payment.missingSince);
+  return { refresh, poll: () => (history.scan.running || awaitsEntries() ? refresh() : poll()) };
 }
 
-async function readLists(path, filter, most) {
-  const all = { ...filter, asset: filter?.asset === "coin" ? "" : (filter?.asset ?? everything()) };
-  const list = (kind, parameters, wanted) => (wanted && status().network ? read(path, kind, parameters, most) : NONE);
-  const [sent, received, payouts] = await Promise.all([
-    list("transfers", { ...all, payouts: Boolean(filter), time: all.from || all.to ? "block" : "" }, all.state !== "orphaned"),
-    list("received", all, !all.state || RECEIVED_STATES.includes(all.state)),
-    list("payouts", { asset: all.asset }, !filter),
-  ]);
-  return { sent, received, payouts };
+async function readLists(path, list, filter, most) {
+  const { state, asset, ...common } = filter ?? {};
+  const ofPayments = { ...common, state, asset: asset === "coin" ? "" : (asset ?? everything()) };
+  const ofTransfers = { ...ofPayments, time: common.from || common.to ? "block" : "" };
+  if (list === "received") {
+    const exists = !state || RECEIVED_STATES.includes(state);
+    return { open: NONE, page: exists ? await read(path, list, ofPayments, most) : NONE };
+  }
+  if (list === "transfers") {
+    return { open: NONE, page: state === "orphaned" ? NONE : await read(path, list, ofTransfers, most) };
+  }
+  // The open transfers come first, so that one which becomes final meanwhile is in either list.
+  const open = await read(path, "transfers", { ...ofTransfers, state: "open" }, most);
+  const page = await read(path, list, { ...common, asset: asset === "coin" ? symbol() : asset }, most).catch((failure) =>
+    failure instanceof Problem && WITHOUT_ENTRIES.includes(failure.code) ? { ...NONE, failure } : Promise.reject(failure),
+  );
+  return { open, page };
 }
 
-/** The newest of a kind, by pages. */
-async function read(path, kind, parameters, most) {
+/** The newest of a list, by pages. */
+async function read(path, list, parameters, most) {
+  const cursor = list === "entries" ? "after" : "before";
   const items = [];
-  let before;
+  let next;
   do {
-    const page = await get(`${path}/${kind}${query({ ...parameters, limit: Math.min(most - items.length, MOST_AT_ONCE), before })}`);
-    items.push(...page[kind]);
-    before = page.next;
-  } while (before && items.length < most);
-  return { items, more: Boolean(before) };
+    const page = await get(`${path}/${list}${query({ ...parameters, limit: Math.min(most - items.length, MOST_AT_ONCE), [cursor]: next })}`);
+    items.push(...page[list]);
+    next = page.next;
+  } while (next && items.length < most);
+  return { items, more: Boolean(next) };
 }
 
 function showHistory(parts, path, history) {
-  const wanted = parts.choice.elements.direction.value;
-  const [sent, payouts] = wanted === "received" ? [NONE, NONE] : [history.sent, history.payouts];
-  const received = wanted === "sent" ? NONE : history.received;
-  const known = new Set(history.received.items.map((payment) => payment.id));
-  const pending = history.incoming.payments.filter((payment) => !known.has(payment.id));
+  const { list, open, page, filter } = history;
+  const listed = new Set(page.items.flatMap(({ id, transactionId, transferId }) => [id, transactionId, transferId]));
+  const pending = history.incoming.payments.filter(({ id }) => !listed.has(id));
   showProgress(parts, history, pending);
-  const rows = (name, items, fill) => items.map((item) => ({ key: `${name} ${item.id}`, item, fill }));
-  const out = [...rows("out", sent.items, fillTransfer), ...rows("payout", payouts.items, fillPayout)];
+  const rows = (name, items) => items.map((item) => ({ key: `${name} ${item.id}`, item, fill: FILLS[name] }));
   const all = [
-    ...rows("in", wanted === "sent" || history.filter ? [] : pending, fillReceived),
-    ...merge(out.sort((a, b) => timeOfSent(b.item) - timeOfSent(a.item)), rows("in", received.items, fillReceived)),
+    ...rows("received", list === "transfers" || filter ? [] : pending),
+    ...rows("transfers", open.items.filter(({ id }) => !listed.has(id))),
+    ...rows(list, page.items),
   ];
-  fillList(parts.history, all.slice(0, history.most), (row) => row.key, () => copy("item-transfer"), (item, row) =>
-    row.fill(item, row.item, path),
-  );
-  parts.empty.hidden = all.length > 0 || !status().network;
-  setText(parts.empty, say(history.filter ? "noMatches" : "historyEmpty"));
-  parts.more.hidden = !(sent.more || received.more || payouts.more || all.length > history.most);
-}
-
-function merge(sent, received) {
-  const rows = [];
-  while (sent.length > 0 && received.length > 0) {
-    rows.push(isLater(sent[0].item, received[0].item) ? sent.shift() : received.shift());
+  fillList(parts.history, all, (row) => row.key, () => copy("item-transfer"), (item, row) => row.fill(item, row.item, path));
+  parts.empty.hidden = !page.failure && (all.length > 0 || !status().network);
+  if (page.failure?.code === "history-missing") {
+    explain(parts.empty, page.failure);
+  } else {
+    setText(parts.empty, say(page.failure ? "historyBehind" : filter ? "noMatches" : "historyEmpty"));
   }
-  return [...rows, ...sent, ...received];
-}
-
-/** Requests carry the wallet's time and blocks the ledger's. Where a lab has moved the latter ahead, heights decide. */
-function isLater(sent, received) {
-  const isAhead = received.atMillis > status().timeMillis + 60_000;
-  return isAhead && sent.height !== undefined ? sent.height >= received.height : timeOfSent(sent) >= received.atMillis;
+  parts.more.hidden = !(open.more || page.more);
 }
 
 function showProgress(parts, { scan, incoming }, pending) {

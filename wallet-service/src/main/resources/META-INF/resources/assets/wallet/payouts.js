@@ -5,7 +5,7 @@ import { linkTransfer } from "./explorer.js";
 import { exact, show } from "./money.js";
 import { labelOf, learnNames, showParty } from "./names.js";
 import { symbol } from "./network.js";
-import { isOpen, isUnpaid, showState, stateColour, stateName } from "./states.js";
+import { showState, stateColour, stateName } from "./states.js";
 
 const PAGE = 100;
 const MOST_AT_ONCE = 1000;
@@ -72,19 +72,6 @@ function fillLine(item, [at, line]) {
   if (transfer.reasonCode) {
     explainReason(item.reason, transfer.reasonCode, transfer.reason);
   }
-}
-
-/** One chip for a whole payout: how many lines were not paid, how far it is, or that all are final. */
-export function showPayoutState(chip, { states, lines, formerChain }) {
-  const count = (counts) => Object.entries(states).reduce((sum, [state, number]) => sum + (counts(state) ? number : 0), 0);
-  const [open, unpaid] = [count((state) => isOpen({ state })), count(isUnpaid)];
-  if (open === 0 && unpaid === 0) {
-    showState(chip, { state: "final", formerChain });
-    return;
-  }
-  const progress = [states.final ?? 0, lines].map((number) => number.toLocaleString("en"));
-  setText(chip, unpaid > 0 ? say("payoutUnpaid", unpaid.toLocaleString("en")) : say("payoutProgress", ...progress));
-  chip.className = `chip ${unpaid > 0 ? "bad" : "warn"}`;
 }
 
 /** A chip for each state with how many lines are in it. */

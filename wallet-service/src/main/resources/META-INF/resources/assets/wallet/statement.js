@@ -3,31 +3,13 @@ import { explain, get, query, saveAnswer } from "./api.js";
 import { choicesOf, loadAssets, loadHoldings } from "./asset/catalog.js";
 import { ZONE, dayText, offerMonths, today } from "./days.js";
 import { copy, fillList, say, setOptional, setText, setTime } from "./dom.js";
+import { kindOf, netOf } from "./entries.js";
 import { clicks, submits } from "./forms.js";
-import { exact, show } from "./money.js";
+import { exact, sentence, show } from "./money.js";
 import { getNamed, labelOf, partyOf } from "./names.js";
 import { symbol } from "./network.js";
 
 const PAGE = 100;
-const KINDS = {
-  allocation: "rowAllocation",
-  payment: "rowPayment",
-  fee: "fee",
-  reward: "rowReward",
-  issue: "rowIssue",
-  earning: "rowEarning",
-  transfer: "rowTransfer",
-  sale: "rowRedeem",
-  "take-back": "rowTakeBack",
-  reclaim: "rowReclaim",
-  refund: "rowRefund",
-  revoke: "rowRevoke",
-  expiry: "rowExpiry",
-  hold: "hold",
-  take: "holdTaken",
-  release: "rowHoldReturn",
-  price: "rowPrice",
-};
 
 export async function statementView(id) {
   const path = `/wallets/${encodeURIComponent(id)}`;
@@ -81,20 +63,32 @@ async function showPage(parts, path, shown) {
   shown.next = page.next;
   show(parts.opening, exact(page.opening.quantity), page.symbol);
   show(parts.closing, exact(page.closing.quantity), page.symbol);
-  show(parts.change, exact(page.closing.quantity) - exact(page.opening.quantity), page.symbol, "+");
+  const [openingHeld, closingHeld] = [page.openingHeld, page.closingHeld].map((held) => exact(held?.quantity ?? 0));
+  setOptional(parts.openingHeld, openingHeld > 0n && say("alsoHeld", sentence(openingHeld, page.symbol)));
+  setOptional(parts.closingHeld, closingHeld > 0n && say("alsoHeld", sentence(closingHeld, page.symbol)));
+  show(parts.change, exact(page.closing.quantity) + closingHeld - exact(page.opening.quantity) - openingHeld, page.symbol, "+");
   parts.unsettled.hidden = page.settled;
   fillList(parts.rows, [...shown.rows.entries()], ([at]) => at, () => copy("item-statement-row"), (item, [, row]) => {
     setTime(item.time, row.atMillis, false);
-    setText(item.what, [say(KINDS[row.shownAs] ?? KINDS[row.kind]), row.counterparty && partyOf(row.counterparty)].filter(Boolean).join(" · "));
+    setText(item.what, [kindOf(row), row.counterparty && partyOf(row.counterparty)].filter(Boolean).join(" · "));
     setOptional(item.memo, row.shownMemo);
-    show(item.amount, exact(row.quantity), "", "+");
-    item.amount.classList.toggle("in", exact(row.quantity) > 0n);
+    showUnlessZero(item.amount, netOf(row));
+    item.amount.classList.toggle("in", netOf(row) > 0n);
+    showUnlessZero(item.held, exact(row.heldQuantity ?? 0));
     show(item.balance, exact(row.balance.quantity), "");
   });
   parts.table.hidden = shown.rows.length === 0;
   parts.empty.hidden = shown.rows.length > 0;
   parts.more.hidden = !page.next;
   parts.result.hidden = false;
+}
+
+function showUnlessZero(cell, change) {
+  if (change === 0n) {
+    setText(cell, "");
+  } else {
+    show(cell, change, "", "+");
+  }
 }
 
 async function showBalance(parts, path) {

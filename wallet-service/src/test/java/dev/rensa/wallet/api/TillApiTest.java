@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.hamcrest.Matchers.contains;
 import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.equalTo;
+import static org.hamcrest.Matchers.everyItem;
 import static org.hamcrest.Matchers.hasItems;
 import static org.hamcrest.Matchers.not;
 import static org.hamcrest.Matchers.nullValue;
@@ -338,10 +339,10 @@ class TillApiTest {
                         .body("rows.shownAs", hasItems("issue", "sale", "earning", "refund")));
         String table = as(ADMIN).get(statement.replace("?", ".csv?")).asString();
         assertThat(table.replace("\"", "").lines())
-                .allMatch(line -> line.split(",", -1).length == 13)
-                .anyMatch(line -> line.endsWith(",transaction,shown_as,shown_memo"))
-                .anyMatch(line -> line.contains(",issue,") && line.endsWith(",earning,4712"))
-                .anyMatch(line -> line.endsWith(",refund,4712"));
+                .allMatch(line -> line.split(",", -1).length == 17)
+                .anyMatch(line -> line.contains(",transaction,shown_as,shown_memo,"))
+                .anyMatch(line -> line.contains(",issue,") && line.contains(",earning,4712,"))
+                .anyMatch(line -> line.contains(",refund,4712,"));
         String settlement = "/wallets/" + bakery + "/settlement";
         String sale = as(ADMIN)
                 .get(settlement + "?from=2020-01-01&asset=" + points)
@@ -388,7 +389,10 @@ class TillApiTest {
     private void showsTheCardsPage() {
         page(card.getString("link").substring("card#".length()))
                 .body("code", equalTo(card.get("code")), "balances.quantity", contains("500"))
-                .body("balances.expiresNext.quantity", contains("500"), "sales.shopName", contains("bakery"));
+                .body("balances.expiresNext.quantity", contains("500"), "sales.shopName", contains("bakery"))
+                .body("entries.shownAs", hasItems("sale", "earning", "refund", "issue"))
+                .body("entries.findAll { it.shownAs != 'issue' }.shopName", everyItem(equalTo("bakery")))
+                .body("entries.sum { it.quantity.toInteger() }", equalTo(500));
         refused(page(card.get("code")), 404, "unknown-card");
     }
 

@@ -96,8 +96,9 @@ class HoldPageTest extends PageTestBase {
 
         look(page, "/wallets/" + inn, innName, "hold-wallet-en");
         assertThat(link(page, "Plus 2.5 RNS on hold")).isVisible();
-        assertThat(row(page, "offer to " + bakeryName).locator(".amount")).hasText("−2.5 RNS");
+        assertThat(row(page, "held for " + bakeryName).locator(".amount")).hasText("2.5 RNS");
         look(page, "/wallets/" + bakery, bakeryName, null);
+        tab(page, "Received");
         assertThat(row(page, "offer from " + innName).locator(".amount")).hasText("2.5 RNS");
         link(page, "offer from " + innName + ", not a payment").click();
         link(page, "Show details").click();
@@ -119,11 +120,26 @@ class HoldPageTest extends PageTestBase {
 
         when().get("/wallets/" + inn + "/assets").then().body("assets[0].amount", equalTo(120));
         look(page, "/wallets/" + bakery, bakeryName, null);
+        assertThat(row(page, "taken from the hold of " + innName).locator(".amount.in"))
+                .hasText("+2.5 RNS");
+        assertThat(row(page, "Price of an exchange").locator(".amount")).hasText("−120 " + points);
+        tab(page, "Sent");
         assertThat(row(page, "exchanged with " + innName).locator(".figure"))
                 .hasText(new String[] {"−120 " + points, "+2.5 RNS"});
         look(page, "/wallets/" + inn, innName, null);
-        assertThat(row(page, "accepted your offer of 2.5 RNS").locator(".amount"))
-                .hasText("+120 " + points);
+        assertThat(row(page, "paid to " + bakeryName + " from a hold").locator(".amount"))
+                .hasText("−2.5 RNS");
+        button(page, "Search").click();
+        page.locator("#search-asset").selectOption(points);
+        button(page, "Show matches").click();
+        assertThat(page.locator("[data-part=history] .amount")).hasText(new String[] {"+120 " + points});
+        page.locator("#search-asset").selectOption("RNS");
+        button(page, "Show matches").click();
+        assertThat(page.locator("[data-part=history] .amount"))
+                .hasText(new String[] {"−2.5 RNS", "2.5 RNS", "+10 RNS"});
+        look(page, "/wallets/" + inn + "/statement", "Statement", null);
+        assertThat(page.locator(".ledger tr").filter(having("Paid from a hold")).locator("td.number"))
+                .hasText(new String[] {"−2.5", "−2.5", "7.5"});
         WalletSteps.awaitBooks(bakery, chain);
         look(page, "/wallets/" + bakery + "/statement", "Statement", null);
         assertThat(page.locator(".ledger tr").filter(having("Hold taken"))).containsText("+2.5");
@@ -172,7 +188,11 @@ class HoldPageTest extends PageTestBase {
 
         when().get("/wallets/" + inn + "/assets").then().body("assets[0].amount", equalTo(180));
         look(page, "/wallets/" + bakery, bakeryName, null);
-        assertThat(row(page, "残りは返却").locator(".amount")).hasText("+120 " + points);
+        assertThat(row(page, innName + " へ支払い").locator(".amount")).hasText("−180 " + points);
+        assertThat(row(page, "仮押さえ分の戻り").locator(".amount:not(.in)")).hasText("120 " + points);
+        Chromium.shoot(page, "hold-entries-ja-phone");
+        tab(page, "受け取り");
+        assertThat(row(page, "残りは返却").locator(".amount")).hasText("−180 " + points);
         row(page, "残りは返却").locator("a.main").click();
         assertThat(heading(page)).containsText("仮押さえの精算");
         Chromium.requireAccessible(page);
@@ -215,11 +235,12 @@ class HoldPageTest extends PageTestBase {
 
         when().get("/wallets/" + bakery + "/assets").then().body("assets[0].amount", equalTo(500));
         look(page, "/wallets/" + inn, innName, null);
+        tab(page, "Sent");
         assertThat(row(page, "declined the offer of " + bakeryName).locator(".amount"))
                 .hasText("120 " + points);
         look(page, "/wallets/" + bakery, bakeryName, null);
-        assertThat(row(page, innName + " declined your offer").locator(".amount"))
-                .hasText("+120 " + points);
+        assertThat(row(page, "hold for " + innName + " returned").locator(".amount"))
+                .hasText("120 " + points);
     }
 
     @Test
@@ -351,6 +372,10 @@ class HoldPageTest extends PageTestBase {
 
     private static Locator fact(Locator within, String name) {
         return within.locator("dt:text-is('%s') + dd".formatted(name));
+    }
+
+    private static void tab(Page page, String name) {
+        page.locator("[data-part=choice]").getByText(name).click();
     }
 
     private static Locator row(Page page, String words) {

@@ -64,9 +64,9 @@ class PayoutPageTest extends PageTestBase {
         assertThat(page.locator(".payouts > li")).containsText("2 payments");
         link(page, "Payroll").click();
         Locator rows = page.locator("[data-part=history] li");
-        assertThat(rows).hasCount(2);
-        assertThat(rows.filter(new Locator.FilterOptions().setHasText("payout of 2 payments")))
-                .containsText("−3.25 RNS");
+        assertThat(rows).hasCount(3);
+        assertThat(rows.filter(new Locator.FilterOptions().setHasText("to Aiko")))
+                .containsText("final");
     }
 
     @Test

@@ -551,6 +551,10 @@ class TillPageTest extends PageTestBase {
         Locator history = office.locator(".rows[data-part=history]");
 
         assertThat(history).containsText("refund of a sale at " + points + " bakery");
+        assertThat(history).containsText("Earning · Café");
+        assertThat(history).not().containsText(Pattern.compile("shop:|[0-9a-f]{32}"));
+
+        office.getByText("Received", new Page.GetByTextOptions().setExact(true)).click();
         assertThat(history).containsText("earning at " + points + " bakery (by Café");
         assertThat(history).not().containsText(Pattern.compile("shop:|[0-9a-f]{32}|1 more"));
 
@@ -581,7 +585,8 @@ class TillPageTest extends PageTestBase {
         phone.navigate(link.substring(link.indexOf("/card#")));
         assertThat(phone.locator(".pass .sum")).hasText("856 " + points);
         assertThat(phone.locator(".pass code")).hasText(cards.getFirst());
-        assertThat(phone.locator(".visits li")).hasCount(4);
+        assertThat(phone.locator(".visits")).containsText("返還 · " + points + " bakery");
+        assertThat(phone.locator(".visits")).containsText("ポイント付与 · " + points + " bakery");
         Chromium.requireAccessible(phone);
         Chromium.shoot(phone, "card-ja-phone");
         String secret = link.substring(link.indexOf('#') + 1);

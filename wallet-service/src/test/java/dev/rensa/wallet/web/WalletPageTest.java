@@ -90,6 +90,29 @@ class WalletPageTest extends PageTestBase {
     }
 
     @Test
+    void shouldShowOpenPaymentsWhileTheBooksAreBehind() {
+        String wallet = WalletSteps.wallet("Slow books");
+        WalletSteps.fund(wallet, chain);
+        WalletSteps.pay(wallet, RECIPIENT, "still open");
+        Page page = open("en", ColorScheme.LIGHT, DESKTOP);
+        Pattern entries = Pattern.compile("/entries\\?");
+        page.route(entries, route -> refuse(route, "books-behind"));
+        Locator rows = page.locator(".rows[data-part=history] li");
+
+        page.navigate("/#/wallets/" + wallet);
+        assertThat(page.locator("[data-part=empty]")).containsText("still reading blocks");
+        assertThat(rows).containsText("still open");
+
+        page.route(entries, route -> refuse(route, "history-missing"));
+        assertThat(page.locator("[data-part=empty]")).containsText("The reason");
+
+        page.unroute(entries);
+        page.reload();
+        assertThat(rows).containsText(new String[] {"still open", "+10 RNS"});
+        expectConsoleError("503");
+    }
+
+    @Test
     void shouldPayOnceWhenTheAnswerIsLost() {
         String wallet = WalletSteps.wallet("Lost answers");
         WalletSteps.fund(wallet, chain);
@@ -397,6 +420,13 @@ class WalletPageTest extends PageTestBase {
         assertThat(page.locator("h1 .chip")).hasText("unlocked");
         assertThat(page.getByText("It locks automatically")).isVisible();
         WalletSteps.unlockVault();
+    }
+
+    private static void refuse(Route route, String code) {
+        route.fulfill(new Route.FulfillOptions()
+                .setStatus(503)
+                .setContentType("application/problem+json")
+                .setBody("{\"code\":\"" + code + "\",\"detail\":\"the reason\"}"));
     }
 
     private static void wantKey(Route route) {

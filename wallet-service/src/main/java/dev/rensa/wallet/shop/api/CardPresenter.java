@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Shows what a card has, to a till or to its customer. */
@@ -43,13 +44,15 @@ final class CardPresenter {
     private final SaleStore sales;
     private final KeyRing ring;
     private final Nodes nodes;
+    private final CardEntries entries;
 
-    CardPresenter(Assets assets, WalletStore wallets, SaleStore sales, KeyRing ring, Nodes nodes) {
+    CardPresenter(Assets assets, WalletStore wallets, SaleStore sales, KeyRing ring, Nodes nodes, CardEntries entries) {
         this.assets = assets;
         this.wallets = wallets;
         this.sales = sales;
         this.ring = ring;
         this.nodes = nodes;
+        this.entries = entries;
     }
 
     CardViews.CardBalance balance(PublicKey holder, AssetDefinition asset) {
@@ -75,19 +78,21 @@ final class CardPresenter {
     CardViews.CardPage page(Card card, CardCode code) {
         Wallet wallet = wallets.find(card.wallet()).orElseThrow();
         PublicKey holder = wallet.accounts().getFirst().key();
-        List<Sale> last = sales.latest(nodes.requireNetwork().hash(), wallet.id(), MAX_SALES).stream()
-                .filter(sale -> sale.outcome().isFinal())
-                .toList();
+        List<Sale> latest = sales.latest(nodes.requireNetwork().hash(), wallet.id(), MAX_SALES);
+        List<Sale> last =
+                latest.stream().filter(sale -> sale.outcome().isFinal()).toList();
         Map<PublicKey, Optional<String>> shops = new HashMap<>();
+        Function<PublicKey, Optional<String>> shopNames = shop -> shops.computeIfAbsent(shop, this::shopName);
+        List<AssetDefinition> shown = shownAssets(holder, last).toList();
         return new CardViews.CardPage(
                 code.grouped(),
                 QrCode.svg(code.compact()),
                 wallet.label(),
-                shownAssets(holder, last).map(asset -> balance(holder, asset)).toList(),
+                shown.stream().map(asset -> balance(holder, asset)).toList(),
                 last.stream()
-                        .map(sale ->
-                                sale(sale, shops.computeIfAbsent(sale.terms().shop(), this::shopName)))
-                        .toList());
+                        .map(sale -> sale(sale, shopNames.apply(sale.terms().shop())))
+                        .toList(),
+                entries.of(wallet, latest, asset -> shown.contains(asset) || isOfService(asset), shopNames));
     }
 
     /** Only assets that have to do with this service are shown. Otherwise a stranger could put any name on the page. */
@@ -98,13 +103,17 @@ final class CardPresenter {
                         .distinct()
                         .limit(MAX_EXAMINED)
                         .map(assets::definition)
-                        .filter(asset -> wallets.payerOf(asset.creator()).isPresent() || ring.hasTillFor(asset))
+                        .filter(this::isOfService)
                 : Stream.empty();
         return Stream.concat(
                         last.stream().map(sale -> assets.definition(sale.terms().asset())), held)
                 .distinct()
                 .limit(MAX_ASSETS)
                 .sorted(Comparator.comparing(AssetDefinition::symbol));
+    }
+
+    private boolean isOfService(AssetDefinition asset) {
+        return wallets.payerOf(asset.creator()).isPresent() || ring.hasTillFor(asset);
     }
 
     Optional<String> shopName(PublicKey shop) {

@@ -76,7 +76,7 @@ public class CardResource {
     @Path("view")
     @PermitAll
     @Consumes(MediaType.APPLICATION_JSON)
-    @Operation(summary = "Returns the code, the balances and the last sales of the card that a customer's link names")
+    @Operation(summary = "Returns the code, the balances and the last entries of the card that a customer's link names")
     @APIResponse(responseCode = "200", description = "What the card's page shows")
     @APIResponse(responseCode = "404", description = "unknown-card")
     @APIResponse(responseCode = "410", description = "card-revoked")

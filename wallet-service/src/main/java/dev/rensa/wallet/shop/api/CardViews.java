@@ -81,13 +81,33 @@ public final class CardViews {
     public record CardBalances(List<CardBalance> balances) {}
 
     /** What the card's page shows. */
-    public record CardPage(String code, String qr, String label, List<CardBalance> balances, List<CardSale> sales) {
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    public record CardPage(
+            String code,
+            String qr,
+            String label,
+            List<CardBalance> balances,
+            List<CardSale> sales,
+            @Nullable List<CardEntry> entries) {
 
         @Override
         public String toString() {
             return "CardPage[hidden]";
         }
     }
+
+    /** A change of a card's points as its customer sees it. */
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    public record CardEntry(
+            String id,
+            long atMillis,
+            String kind,
+            String shownAs,
+            @Nullable String shopName,
+            String symbol,
+            String quantity,
+            String heldQuantity,
+            boolean open) {}
 
     /** A sale as its customer sees it. */
     @JsonInclude(JsonInclude.Include.NON_NULL)

@@ -1,8 +1,8 @@
 // Operations on holds in the lists of payments and approvals. A hold is no payment, so each side has its own words, and an
-// amount has a sign only if it changes the reader's balance.
+// amount has a sign only if the reader has gained or lost it.
 //
 // Example: Ann reserves 5 RNS for a hotel, and the hotel takes 3.
-// Ann reads "held for Hotel −5", and then "Hotel took 3 RNS of your hold, and the rest returned +2".
+// Ann reads "held for Hotel 5", and then "Hotel took 3 RNS of your hold, and the rest returned −3".
 // The hotel reads "held for you by Ann 5", and then "taken from the hold of Ann +3".
 import { say, setText } from "../dom.js";
 import { fillFacts } from "../facts.js";
@@ -20,7 +20,7 @@ import { amountOf, dealFacts, legText, linkOf, memoFacts, recordFacts, unitOf } 
  * @property {string} [sender] of an own transfer
  *
  * @typedef {{sender: string, recipient: string}} Received the received payment; absent for own requests
- * @typedef {{size: bigint, symbol: string, sign: number}} Figure its sign is 0 if the reader's balance stays the same
+ * @typedef {{size: bigint, symbol: string, sign: number}} Figure its sign is 0 if the reader neither gains nor loses
  */
 
 /** The headings, without and with a price. */
@@ -90,21 +90,13 @@ function releaseWords({ hold, requested, sender }, received) {
  * @param {Received} [received]
  * @returns {Figure[]}
  */
-export function holdFigures({ kind, hold, sender, taken = hold.held }, received) {
-  const { held, price } = hold;
-  /** @type {(leg: Leg | undefined, sign: number, less?: bigint) => Figure[]} */
-  const figure = (leg, sign, less = 0n) =>
-    leg && amountOf(leg) > less ? [{ size: amountOf(leg) - less, symbol: unitOf(leg), sign }] : [];
-  switch (kind) {
-    case "hold":
-      return figure(held, received ? 0 : -1);
-    case "take":
-      return received
-        ? [...figure(price, 1), ...figure(held, 1, amountOf(taken))]
-        : [...figure(price, -1), ...figure(taken, 1)];
-    case "release":
-      return figure(held, (received?.recipient ?? sender) === hold.payer ? 1 : 0);
+export function holdFigures({ kind, hold, taken = hold.held }, received) {
+  /** @type {(leg: Leg | undefined, sign: number) => Figure[]} */
+  const figure = (leg, sign) => (leg ? [{ size: amountOf(leg), symbol: unitOf(leg), sign }] : []);
+  if (kind !== "take") {
+    return figure(hold.held, 0);
   }
+  return received ? [...figure(taken, -1), ...figure(hold.price, 1)] : [...figure(hold.price, -1), ...figure(taken, 1)];
 }
 
 /**
