@@ -108,6 +108,7 @@ class HouseRulesTest extends PackageRules {
                             "received",
                             "transfer",
                             "payment",
+                            "entry",
                             "listing",
                             "books",
                             "seed",

@@ -102,8 +102,8 @@ class AssetPageTest extends PageTestBase {
         button(page, "Search").click();
         page.getByLabel("Memo").fill("order 4711");
         button(page, "Show matches").click();
-        assertThat(rows).hasCount(1);
-        assertThat(rows).containsText("+1,200.5 " + value);
+        assertThat(rows).hasCount(2);
+        assertThat(rows).containsText(new String[] {"+1,200.5 " + value, "+260 " + points});
         WalletSteps.awaitBooks(guest, chain);
         link(page, "Statement and export").click();
         // The search has fields with the same labels, and it stays until the next view is loaded.
