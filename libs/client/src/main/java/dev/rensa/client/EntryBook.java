@@ -30,17 +30,13 @@ public final class EntryBook {
     }
 
     /** Unlike the lists of payments, this one has all assets by default, and its cursor is {@code after}. */
-    private JsonObject query(Where where) {
+    private static JsonObject query(Where where) {
         JsonObject given = where.parameters();
-        String asset = given.findText("asset").orElseGet(this::coinSymbol);
+        String asset = given.findText("asset").orElse("coins");
         return given.with("asset", asset.equals("all") ? null : asset)
                 .with(
                         "after",
                         given.find("before").or(() -> given.find("after")).orElse(null))
                 .with("before", null);
-    }
-
-    private String coinSymbol() {
-        return calls.http.json(HttpCall.get("status")).object("network").text("coinSymbol");
     }
 }

@@ -48,10 +48,10 @@ class EntryBookTest {
 
     @Test
     void shouldNameTheCoinWhenOnlyCoinsAreWanted() {
-        wallet.answers(answer(200, "{'network':{'coinSymbol':'RNS'}}"), answer(200, "a table"));
+        wallet.answers(answer(200, "a table"));
 
         assertThat(rensa.entries().csv(Where.coins().kind("fee"))).asString().isEqualTo("a table");
-        assertThat(wallet.requests.get(1).line()).isEqualTo("GET /entries.csv?kind=fee&asset=RNS");
+        assertThat(wallet.requests.get(0).line()).isEqualTo("GET /entries.csv?kind=fee&asset=coins");
     }
 
     @Test
