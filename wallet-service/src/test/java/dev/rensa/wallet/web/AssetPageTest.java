@@ -97,7 +97,8 @@ class AssetPageTest extends PageTestBase {
                                 DateTimeFormatter.ofPattern("d MMMM", Locale.UK).format(lastDay)));
         assertThat(page.locator(".holding").filter(having(value))).containsText("1,200.25 " + value);
         Locator rows = page.locator("[data-part=history] li");
-        assertThat(rows.filter(having("sale at Corner café"))).containsText("−120 " + points);
+        assertThat(rows.filter(having("sale at Corner café")))
+                .containsText(new String[] {"−0.25 " + value, "−120 " + points});
 
         button(page, "Search").click();
         page.getByLabel("Memo").fill("order 4711");
