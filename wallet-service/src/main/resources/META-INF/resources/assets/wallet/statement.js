@@ -74,7 +74,8 @@ async function showPage(parts, path, shown) {
     setOptional(item.memo, row.shownMemo);
     showUnlessZero(item.amount, netOf(row));
     item.amount.classList.toggle("in", netOf(row) > 0n);
-    showUnlessZero(item.held, exact(row.heldQuantity ?? 0));
+    const held = exact(row.heldQuantity ?? 0);
+    setOptional(item.held, held !== 0n && `${say("onHold")} ${held > 0n ? "+" : ""}${sentence(held, "")}`);
     show(item.balance, exact(row.balance.quantity), "");
   });
   parts.table.hidden = shown.rows.length === 0;

@@ -139,7 +139,7 @@ class HoldPageTest extends PageTestBase {
                 .hasText(new String[] {"−2.5 RNS", "2.5 RNS", "+10 RNS"});
         look(page, "/wallets/" + inn + "/statement", "Statement", null);
         assertThat(page.locator(".ledger tr").filter(having("Paid from a hold")).locator("td.number"))
-                .hasText(new String[] {"−2.5", "−2.5", "7.5"});
+                .hasText(new String[] {"−2.5", "7.5"});
         WalletSteps.awaitBooks(bakery, chain);
         look(page, "/wallets/" + bakery + "/statement", "Statement", null);
         assertThat(page.locator(".ledger tr").filter(having("Hold taken"))).containsText("+2.5");
