@@ -270,7 +270,7 @@ class OneTransferApiTest {
                 .containsEntry("reference", "予約 4711")
                 .doesNotContainKey("quantity");
         assertThat(taken.getString("reference")).isEqualTo("bill-1");
-        assertThat(taken.getString("operations[0].symbol")).isEqualTo(asset(ofCoin));
+        assertThat(taken.getString("operations[0].taken.symbol")).isEqualTo(asset(ofCoin));
         assertThat(taken.<String, Object>getMap("operations[0].taken"))
                 .containsAllEntriesOf(Map.of("symbol", asset(ofCoin), "quantity", "2.4"));
     }

@@ -65,7 +65,7 @@ public record OperationDetails(JsonObject json) {
 
     /**
      * The terms, for the kinds {@code hold}, {@code take} and {@code release}. These have no quantity and no recipient,
-     * and their asset is what is held: for coins, 64 zeros with the coin's symbol.
+     * and their asset is what is held: for coins, 64 zeros with the symbol {@code MON}.
      */
     public Optional<HoldDetails> hold() {
         return json.findObject("hold").map(HoldDetails::new);

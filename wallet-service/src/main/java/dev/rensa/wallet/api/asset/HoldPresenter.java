@@ -16,6 +16,9 @@ import java.util.function.Function;
 /** Shows holds. */
 public record HoldPresenter(String prefix, String coinSymbol, Function<AssetId, AssetDefinition> definitions) {
 
+    /** The unit of coins in an operation. Listeners recognise a take of coins by it. No asset can have this symbol. */
+    private static final String MON = "MON";
+
     public HoldViews.WalletHoldView hold(HoldTerms terms) {
         return hold(terms, true);
     }
@@ -68,8 +71,8 @@ public record HoldPresenter(String prefix, String coinSymbol, Function<AssetId, 
         return new AssetViews.WalletOperationView(
                 kind,
                 operation.asset().toHex(),
-                asset == null ? coinSymbol : asset.symbol(),
-                asset == null ? Amount.COIN_DECIMALS : asset.decimals(),
+                asset == null ? MON : asset.symbol(),
+                asset == null ? 0 : asset.decimals(),
                 null,
                 null,
                 null,

@@ -1,16 +1,24 @@
 package dev.rensa.wallet.store.record;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.rensa.protocol.address.Address;
 import dev.rensa.protocol.codec.ByteReader;
 import dev.rensa.protocol.codec.ByteWriter;
+import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.service.database.Sql;
+import dev.rensa.wallet.asset.OperationList;
 import dev.rensa.wallet.key.WalletId;
 import dev.rensa.wallet.transfer.RequestNote;
 import java.sql.JDBCType;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -25,6 +33,9 @@ import org.jspecify.annotations.Nullable;
 public final class NoteColumns {
     public static final String NAMES = "reference, metadata, trace_id";
 
+    private static final String IS_NOTED = "(reference IS NOT NULL OR metadata IS NOT NULL)";
+    private static final String ERASE = " SET reference = NULL, metadata = NULL WHERE " + IS_NOTED + " AND ";
+    private static final ObjectMapper JSON = new ObjectMapper();
     private static final int EXPECTED_BYTES = 128;
 
     private NoteColumns() {}
@@ -47,21 +58,52 @@ public final class NoteColumns {
                 trace == null ? null : HexFormat.of().formatHex(trace));
     }
 
-    /** Erases the references and the metadata of a wallet's requests, and of the transfers to its accounts. */
+    /** Erases the references and the metadata of a wallet's requests, and of the requests that pay its accounts. */
     public static void erase(Sql sql, WalletId wallet) throws SQLException {
-        String erase =
-                " SET reference = NULL, metadata = NULL WHERE (reference IS NOT NULL OR metadata IS NOT NULL) AND ";
-        sql.update("UPDATE approval" + erase + "wallet_id = ?", wallet.value());
-        sql.updateWithFreshPlan("UPDATE sent" + erase + "wallet_id = ?", wallet.value());
-        for (byte[] account : sql.query(
+        sql.update("UPDATE approval" + ERASE + "wallet_id = ?", wallet.value());
+        sql.updateWithFreshPlan("UPDATE sent" + ERASE + "wallet_id = ?", wallet.value());
+        List<PublicKey> accounts = sql.query(
                 "SELECT public_key FROM account WHERE wallet_id = ?",
-                row -> HexFormat.of().parseHex(row.getString(1)),
-                wallet.value())) {
+                row -> PublicKey.fromHex(row.getString(1)),
+                wallet.value());
+        for (PublicKey account : accounts) {
             sql.updateWithFreshPlan(
-                    "UPDATE sent" + erase + "substr(counterparty, 1, 4) = substr(?, 1, 4) AND counterparty = ?",
-                    account,
-                    account);
+                    "UPDATE sent" + ERASE + "substr(counterparty, 1, 4) = substr(?, 1, 4) AND counterparty = ?",
+                    account.toBytes(),
+                    account.toBytes());
+            sql.updateWithFreshPlan(
+                    "UPDATE sent" + ERASE + "id IN (SELECT payment FROM sent_term WHERE term = ?)",
+                    (Object) SearchTerm.COUNTERPARTY.of(account));
         }
+        List<String> approvals = new ArrayList<>();
+        sql.forEach("SELECT id, request, operations FROM approval WHERE " + IS_NOTED, row -> {
+            if (!Collections.disjoint(payees(row), accounts)) {
+                approvals.add(row.getString("id"));
+            }
+        });
+        sql.batch("UPDATE approval" + ERASE + "id = ?", approvals, id -> Sql.values(id));
+    }
+
+    /** The request of an approval names the payee of coins, or the sender of its operations. */
+    private static List<PublicKey> payees(ResultSet approval) throws SQLException {
+        String address;
+        try {
+            address = JSON.readTree(approval.getString("request"))
+                    .path("recipient")
+                    .asText()
+                    .strip()
+                    .toLowerCase(Locale.ROOT);
+        } catch (JsonProcessingException e) {
+            throw new SQLException("the request of an approval cannot be read", e);
+        }
+        PublicKey named = Address.parse(address, address.substring(0, address.lastIndexOf('1')))
+                .key();
+        String operations = approval.getString("operations");
+        return operations == null
+                ? List.of(named)
+                : AssetColumns.operations(operations).requested().stream()
+                        .flatMap(operation -> OperationList.counterparties(operation, named).stream())
+                        .toList();
     }
 
     private static byte @Nullable [] encode(Map<String, String> metadata) {

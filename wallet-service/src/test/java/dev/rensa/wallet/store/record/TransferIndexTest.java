@@ -5,7 +5,9 @@ import static dev.rensa.wallet.store.record.SampleTransfers.REPLICA;
 import static dev.rensa.wallet.store.record.SampleTransfers.TILL;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rensa.protocol.address.Address;
 import dev.rensa.protocol.crypto.BlockHash;
+import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.crypto.TransactionId;
 import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.wallet.fixture.TestDatabase;
@@ -98,9 +100,19 @@ class TransferIndexTest {
                         payee, "payee", null, 1, false, List.of(new Account(payee, 0, SampleTransfers.SHOP, 2, null))),
                 Optional.of("sealed"));
         Transfer paid = pay(false);
+        for (PublicKey recipient : List.of(SampleTransfers.SHOP, PublicKey.fromHex("77".repeat(32)))) {
+            database.update(
+                    "INSERT INTO approval (id, network, wallet_id, request, request_hash, state, requested_by, created_at, reference)"
+                            + " VALUES (?, 'n', ?, ?, 'h', 'awaiting-approval', 'a', 1, 'Hanako')",
+                    recipient.equals(SampleTransfers.SHOP) ? "to-payee" : "to-other",
+                    paid.wallet().value(),
+                    "{\"recipient\":\"" + new Address("rns", recipient) + "\"}");
+        }
 
         wallets.eraseName(new WalletId(wallet), "erased");
 
+        assertThat(database.query("SELECT id FROM approval WHERE reference IS NOT NULL", row -> row.getString(1)))
+                .isEqualTo(wallet.equals("payee") ? List.of("to-other") : List.of());
         assertThat(store.find(paid.id()).orElseThrow().request().note())
                 .isEqualTo(new RequestNote(null, Map.of(), NOTE.traceId()));
     }
