@@ -227,7 +227,10 @@ class QuorumPagesTest {
         assertThat(words(partner, "en"))
                 .contains("In holds 5 POINT", "Holds placed by this account", "+5 POINT take", "−2 RNS price");
         assertThat(words("/address/" + address(TestNetwork.BOB), "en"))
-                .contains("−2.4 RNS In holds −2.4 RNS paid from hold", "In holds −0.6 RNS release", "In holds +3 RNS hold")
+                .contains(
+                        "−2.4 RNS In holds −2.4 RNS paid from hold",
+                        "In holds −0.6 RNS release",
+                        "In holds +3 RNS hold")
                 .doesNotContain("+0.6");
         assertThat(words("/address/" + address(TestNetwork.BOB) + "/statement?from=2026-01-01", "ja"))
                 .contains("仮押さえ分の支払い −2.4 −2.4");

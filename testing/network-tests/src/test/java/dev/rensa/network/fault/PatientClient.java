@@ -11,10 +11,12 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Calls a service as a careful program does: it repeats each request until the answer is certain. Thread-safe. */
 final class PatientClient {
@@ -37,6 +39,25 @@ final class PatientClient {
     /** Single quotes in the body stand for double ones. */
     JsonNode post(String path, String body) {
         return certain(withBody(path, body).build(), _ -> true);
+    }
+
+    /** An administrative call to a node. */
+    void put(String path, String body) {
+        certain(
+                request(path)
+                        .header("X-Rensa-Admin-Key", LocalService.ADMIN_KEY)
+                        .header("Content-Type", "application/json")
+                        .PUT(HttpRequest.BodyPublishers.ofString(body.replace('\'', '"')))
+                        .build(),
+                answer -> !answer.has("code"));
+    }
+
+    /** The lines of a table, or of a stream until the first line that ends it. */
+    List<String> lines(String path, Predicate<String> isEnd) throws IOException, InterruptedException {
+        try (Stream<String> lines = HTTP.send(request(path).build(), HttpResponse.BodyHandlers.ofLines())
+                .body()) {
+            return lines.takeWhile(isEnd.negate()).toList();
+        }
     }
 
     /** Returns the transfer when it has ended, or the refusal. */
