@@ -86,7 +86,7 @@ def is_authentic(headers, body):
 
 
 def is_income(entry):
-    return entry["kind"] in ("payment", "transfer") and Decimal(entry["netQuantity"]) > 0
+    return entry["kind"] in ("payment", "transfer", "take", "price") and Decimal(entry["netQuantity"]) > 0
 
 
 def terms(entry):

@@ -20,6 +20,7 @@ public class V102__entries extends StatementMigration {
                 "ALTER TABLE book_entry ADD COLUMN hold BYTEA",
                 "ALTER TABLE book_entry ADD COLUMN event BIGINT",
                 "CREATE INDEX book_entry_of_holds ON book_entry (book, place, held) WHERE held IS NOT NULL",
+                "CREATE INDEX book_entry_by_hold ON book_entry (hold) WHERE hold IS NOT NULL",
                 "CREATE INDEX book_entry_without_held ON book_entry (place) WHERE kind >= 12 AND held IS NULL",
                 "CREATE INDEX book_entry_unannounced ON book_entry (place) WHERE event IS NULL",
                 "CREATE INDEX book_entry_by_event ON book_entry (event) WHERE event IS NOT NULL",

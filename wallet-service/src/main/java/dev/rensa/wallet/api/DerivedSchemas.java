@@ -16,18 +16,11 @@ import org.eclipse.microprofile.openapi.models.media.Content;
 import org.eclipse.microprofile.openapi.models.media.Schema;
 import org.eclipse.microprofile.openapi.models.media.Schema.SchemaType;
 
-/** Adds the two schemas that have no record of their own. It runs last, because it copies finished fields. */
+/** Adds the schemas and fields that have no record of their own. It runs last, because it copies finished fields. */
 @OpenApiFilter(stages = OpenApiFilter.RunStage.BUILD, priority = ReferenceFilter.PRIORITY - 1)
 public final class DerivedSchemas implements OASFilter {
     private static final String LINE = "NewPayoutLine";
     private static final String EITHER = "TransferOrApproval";
-    private static final List<String> PAYING = List.of(
-            "transfers",
-            "operations",
-            "holds",
-            "holds/{holdId}/take",
-            "holds/{holdId}/accept",
-            "holds/{holdId}/release");
 
     @Override
     public void filterOpenAPI(OpenAPI document) {
@@ -35,11 +28,11 @@ public final class DerivedSchemas implements OASFilter {
         document.getComponents()
                 .addSchema(LINE, line(named(schemas, "NewTransfer")))
                 .addSchema(EITHER, either(named(schemas, "TransferView"), named(schemas, "ApprovalView")));
+        named(schemas, "EntryView").getProperties().forEach(named(schemas, "EntryEventView")::addProperty);
         named(named(schemas, "NewPayout").getProperties(), "lines")
                 .setItems(OASFactory.createSchema().ref(LINE));
-        for (String path : PAYING) {
-            Operation payment =
-                    document.getPaths().getPathItem("/wallets/{id}/" + path).getPOST();
+        for (String path : List.of("/wallets/{id}/transfers", "/wallets/{id}/operations")) {
+            Operation payment = document.getPaths().getPathItem(path).getPOST();
             Content accepted = payment.getResponses().getAPIResponse("202").getContent();
             accepted.getMediaType("application/json")
                     .setSchema(OASFactory.createSchema().ref(EITHER));

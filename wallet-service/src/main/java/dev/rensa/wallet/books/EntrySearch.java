@@ -1,5 +1,6 @@
 package dev.rensa.wallet.books;
 
+import dev.rensa.protocol.crypto.Bytes32;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.crypto.TransactionId;
 import dev.rensa.service.books.Posting;
@@ -145,7 +146,7 @@ public final class EntrySearch {
         return numbers(
                 "SELECT place FROM book_entry WHERE counterparty IS NOT NULL AND substr(counterparty, 1, 4) = ?"
                         + " AND place >= ? AND place < ? ORDER BY place DESC LIMIT ?",
-                Arrays.copyOf(other.toBytes(), PREFIX_BYTES),
+                prefix(other),
                 fromPlace,
                 untilPlace,
                 count);
@@ -153,9 +154,7 @@ public final class EntrySearch {
 
     private List<Long> ofTransactions(Set<TransactionId> transactions, long untilPlace) throws SQLException {
         List<Long> places = new ArrayList<>();
-        List<byte[]> prefixes = transactions.stream()
-                .map(id -> Arrays.copyOf(id.toBytes(), PREFIX_BYTES))
-                .toList();
+        List<byte[]> prefixes = transactions.stream().map(EntrySearch::prefix).toList();
         for (List<byte[]> some : Sql.chunks(prefixes)) {
             places.addAll(numbers(
                     "SELECT place FROM book_entry WHERE transaction_id IS NOT NULL AND substr(transaction_id, 1, 4) IN "
@@ -275,6 +274,11 @@ public final class EntrySearch {
                     .forEach(book -> book.ifPresent(found::add));
         }
         return found;
+    }
+
+    /** The bytes of a key or an id that the indexes have. */
+    static byte[] prefix(Bytes32 value) {
+        return Arrays.copyOf(value.toBytes(), PREFIX_BYTES);
     }
 
     private long placeAt(long timeMillis) {

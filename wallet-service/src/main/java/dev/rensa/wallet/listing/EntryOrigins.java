@@ -1,28 +1,41 @@
 package dev.rensa.wallet.listing;
 
 import dev.rensa.protocol.crypto.BlockHash;
+import dev.rensa.protocol.crypto.Hash;
 import dev.rensa.protocol.crypto.TransactionId;
 import dev.rensa.service.books.Posting;
 import dev.rensa.wallet.entry.Entry;
 import dev.rensa.wallet.transfer.EntryNotice;
+import dev.rensa.wallet.transfer.TransferId;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Adds what only this service knows about entries: the requests that caused them, and which issues are earnings. */
 public final class EntryOrigins {
     private final Map<TransactionId, TransferIndex.Signed> requests;
+    private final Map<Hash, TransactionId> placing;
     private final EarningMarks earnings;
 
-    /** Reads what these entries need. */
-    public EntryOrigins(TransferIndex index, PaymentLists payments, BlockHash network, List<Entry> entries) {
+    /**
+     * Reads what these entries need.
+     *
+     * @param placing the transactions that have placed their holds
+     */
+    public EntryOrigins(
+            TransferIndex index,
+            PaymentLists payments,
+            BlockHash network,
+            List<Entry> entries,
+            Map<Hash, TransactionId> placing) {
+        this.placing = placing;
         List<Posting> postings = entries.stream().map(Entry::posting).toList();
         requests = index.byTransactions(
                 network,
-                postings.stream()
-                        .map(Posting::transaction)
+                Stream.concat(postings.stream().map(Posting::transaction), placing.values().stream())
                         .filter(Objects::nonNull)
                         .distinct()
                         .toList());
@@ -41,10 +54,24 @@ public final class EntryOrigins {
                 entry.isFinal());
     }
 
+    /** The payer of a hold sees its end under the hold's note, unless the request that has ended it has a reference. */
     public EntryNotice.@Nullable Request requestOf(Entry entry) {
-        return Optional.ofNullable(entry.posting().transaction())
+        Optional<TransferIndex.Signed> own =
+                Optional.ofNullable(entry.posting().transaction()).map(requests::get);
+        Optional<TransferIndex.Signed> hold = Optional.ofNullable(
+                        entry.posting().hold())
+                .map(placing::get)
                 .map(requests::get)
-                .map(signed -> new EntryNotice.Request(signed.transfer(), signed.wallet(), signed.note()))
+                .filter(placed ->
+                        placed.wallet().equals(entry.wallet()) && placed.note().reference() != null);
+        if (hold.isEmpty()
+                || own.filter(signed -> signed.note().reference() != null).isPresent()) {
+            return own.map(signed -> new EntryNotice.Request(signed.transfer(), signed.wallet(), signed.note()))
+                    .orElse(null);
+        }
+        TransferId transfer = own.filter(signed -> signed.wallet().equals(entry.wallet()))
+                .map(TransferIndex.Signed::transfer)
                 .orElse(null);
+        return new EntryNotice.Request(transfer, entry.wallet(), hold.get().note());
     }
 }

@@ -3,6 +3,8 @@ package dev.rensa.wallet.store;
 import dev.rensa.service.database.Database;
 import dev.rensa.service.database.Sql;
 import dev.rensa.wallet.books.EntryEvents;
+import dev.rensa.wallet.books.HoldSteps;
+import dev.rensa.wallet.entry.Entry;
 import dev.rensa.wallet.key.WalletId;
 import dev.rensa.wallet.listing.EntryOrigins;
 import dev.rensa.wallet.store.record.EventLog;
@@ -91,11 +93,13 @@ public final class JdbcTransferFeed implements TransferFeed {
         if (notices.isEmpty()) {
             return notices;
         }
+        List<Entry> entries = notices.stream().map(EntryNotice::entry).toList();
         EntryOrigins origins = new EntryOrigins(
                 new JdbcTransferIndex(database),
                 new JdbcPaymentLists(database),
                 notices.getFirst().network(),
-                notices.stream().map(EntryNotice::entry).toList());
+                entries,
+                new HoldSteps(database).placing(entries));
         return notices.stream()
                 .map(it -> new EntryNotice(
                         it.sequence(),

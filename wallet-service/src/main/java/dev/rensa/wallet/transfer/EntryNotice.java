@@ -23,7 +23,7 @@ public record EntryNotice(
     /**
      * A transfer of the paying wallet. Only callers who may read that wallet may see it.
      *
-     * @param transfer null if only the reference is shown
+     * @param transfer null if only a note is shown
      */
     public record Request(@Nullable TransferId transfer, WalletId wallet, RequestNote note) {}
 

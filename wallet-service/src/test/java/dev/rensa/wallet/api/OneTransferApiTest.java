@@ -252,6 +252,23 @@ class OneTransferApiTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
+    void shouldShowTheEndOfAHoldUnderItsReference(boolean ofCoin) {
+        String asset = "'asset':'" + asset(ofCoin) + "',";
+        String reference = "booking-" + guest;
+        String terms =
+                "'quantity':'3','seconds':3600,'recipient':'" + address(hotel) + "','reference':'" + reference + "'";
+        String id = finish(post(guest, "holds", "k", asset + terms)).getString("operations[0].hold.id");
+
+        finish(post(hotel, "holds/" + id + "/take", "k", asset + "'quantity':'2.4'"));
+
+        JsonPath entries = get("/entries?asset=" + asset(ofCoin) + "&reference=" + reference);
+        assertThat(entries.getList("entries.netQuantity")).containsExactly("-2.4", "0", "0");
+        assertThat(entries.getList("entries.reference")).containsOnly(reference);
+        assertThat(entries.getList("entries.walletId")).containsOnly(guest);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
     void shouldHoldAndTakeInOneForm(boolean ofCoin) {
         String asset = "'asset':'" + asset(ofCoin) + "',";
         JsonPath held = finish(post(

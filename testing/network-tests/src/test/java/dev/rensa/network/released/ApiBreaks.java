@@ -29,7 +29,7 @@ final class ApiBreaks {
 
     /** The breaks that were decided. Each has its step in docs/operate/upgrades.md. */
     private static final List<String> ANNOUNCED = List.of(
-            "/api/address/.address./txs(/chain/.last.)? is gone",
+            "/api/address/.address./txs(/chain/.last.|.csv)? is gone",
             "(NewKey wallets|NewWebhook (types|walletId)|(PolicyView|AssetLimitsView) \\w+) accepts fewer types",
             "NewDefinition cap accepts fewer types",
             "NewHold price has lost an alternative");

@@ -59,11 +59,12 @@ public class AllEntriesResource {
     @RecoveryNeeds({})
     public EntryViews.EntryPageView listEntries(
             @QueryParam("asset") @EntryQuery.OfAsset @Nullable String asset,
-            @QueryParam("kind") @Pattern(regexp = EntryQuery.KINDS) @Nullable String kind,
+            @QueryParam("kind") @EntryQuery.OfKind @Pattern(regexp = EntryQuery.KINDS) @Nullable String kind,
             @QueryParam("memo") @ByMemo @Nullable String memo,
             @QueryParam("counterparty") @ByCounterparty @Nullable String counterparty,
             @QueryParam("reference") @EntryQuery.OfReference @Nullable String reference,
             @QueryParam("transaction")
+                    @EntryQuery.OfTransaction
                     @Pattern(regexp = TextFormats.HASH, message = TextFormats.HASH_EXPECTED)
                     @Nullable
                     String transaction,
@@ -91,11 +92,12 @@ public class AllEntriesResource {
     @RecoveryNeeds({})
     public Response getEntriesCsv(
             @QueryParam("asset") @EntryQuery.OfAsset @Nullable String asset,
-            @QueryParam("kind") @Pattern(regexp = EntryQuery.KINDS) @Nullable String kind,
+            @QueryParam("kind") @EntryQuery.OfKind @Pattern(regexp = EntryQuery.KINDS) @Nullable String kind,
             @QueryParam("memo") @ByMemo @Nullable String memo,
             @QueryParam("counterparty") @ByCounterparty @Nullable String counterparty,
             @QueryParam("reference") @EntryQuery.OfReference @Nullable String reference,
             @QueryParam("transaction")
+                    @EntryQuery.OfTransaction
                     @Pattern(regexp = TextFormats.HASH, message = TextFormats.HASH_EXPECTED)
                     @Nullable
                     String transaction,

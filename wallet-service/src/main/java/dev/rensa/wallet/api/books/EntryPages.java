@@ -13,6 +13,7 @@ import dev.rensa.wallet.books.EntryFilter;
 import dev.rensa.wallet.books.EntryLists;
 import dev.rensa.wallet.books.EntryPage;
 import dev.rensa.wallet.books.EntryPosition;
+import dev.rensa.wallet.books.HoldSteps;
 import dev.rensa.wallet.entry.Entry;
 import dev.rensa.wallet.key.Wallet;
 import dev.rensa.wallet.key.WalletId;
@@ -28,6 +29,7 @@ import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.StreamingOutput;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -46,15 +48,17 @@ public final class EntryPages {
     private final AssetLookup assets;
     private final TransferIndex transfers;
     private final PaymentLists payments;
+    private final HoldSteps holds;
     private final Nodes nodes;
 
     /**
      * A list.
      *
+     * @param reference that its entries must show. The filter only narrows them down to some transactions
      * @param scope the wallets whose requests the caller may see
      * @param isOfOneWallet whether the list must wait for the past of its accounts
      */
-    record Listing(EntryFilter filter, WalletScope scope, boolean isOfOneWallet) {}
+    record Listing(EntryFilter filter, @Nullable String reference, WalletScope scope, boolean isOfOneWallet) {}
 
     EntryPages(
             EntryLists lists,
@@ -62,7 +66,9 @@ public final class EntryPages {
             AssetLookup assets,
             TransferIndex transfers,
             PaymentLists payments,
+            HoldSteps holds,
             Nodes nodes) {
+        this.holds = holds;
         this.lists = lists;
         this.presenter = presenter;
         this.assets = assets;
@@ -87,7 +93,7 @@ public final class EntryPages {
                         : RequestReader.address(query.counterparty(), "counterparty", network.addressPrefix()),
                 transactions(network, scope, query),
                 query.period());
-        return new Listing(filter, scope, wallet != null);
+        return new Listing(filter, query.reference(), scope, wallet != null);
     }
 
     EntryViews.EntryPageView page(Listing listing, @Nullable String after, int limit) {
@@ -100,7 +106,7 @@ public final class EntryPages {
         EntryOrigins origins = origins(page);
         EntryPosition next = page.next();
         return new EntryViews.EntryPageView(
-                page.entries().stream()
+                shown(listing, origins, page).stream()
                         .map(entry -> presenter.of(origins.marked(entry), request(listing, origins, entry)))
                         .toList(),
                 page.isSettled(),
@@ -123,7 +129,7 @@ public final class EntryPages {
                             "a table has at most " + CsvTable.MAX_ROWS + " rows: choose a shorter period");
                 }
                 EntryOrigins origins = origins(page);
-                for (Entry entry : page.entries()) {
+                for (Entry entry : shown(listing, origins, page)) {
                     presenter.write(
                             table,
                             origins.marked(entry),
@@ -145,7 +151,19 @@ public final class EntryPages {
     }
 
     private EntryOrigins origins(EntryPage page) {
-        return new EntryOrigins(transfers, payments, nodes.requireNetwork().hash(), page.entries());
+        return new EntryOrigins(
+                transfers, payments, nodes.requireNetwork().hash(), page.entries(), holds.placing(page.entries()));
+    }
+
+    private static List<Entry> shown(Listing listing, EntryOrigins origins, EntryPage page) {
+        String reference = listing.reference();
+        return page.entries().stream()
+                .filter(entry -> reference == null
+                        || Optional.ofNullable(request(listing, origins, entry))
+                                .filter(request ->
+                                        reference.equals(request.note().reference()))
+                                .isPresent())
+                .toList();
     }
 
     private static EntryNotice.@Nullable Request request(Listing listing, EntryOrigins origins, Entry entry) {
@@ -175,8 +193,10 @@ public final class EntryPages {
                     "over " + MAX_REQUESTS_PER_REFERENCE
                             + " transfers have this reference: list a period without it, and compare the references");
         }
-        return requests.stream()
-                .map(TransferIndex.Signed::transaction)
+        return holds
+                .withOtherSteps(
+                        requests.stream().map(TransferIndex.Signed::transaction).toList())
+                .stream()
                 .filter(transaction -> named == null || named.contains(transaction))
                 .collect(Collectors.toSet());
     }

@@ -27,6 +27,14 @@ record EntryQuery(
     @interface OfAsset {}
 
     @Retention(RetentionPolicy.RUNTIME)
-    @Schema(description = "Only entries that requests with this `reference` have caused", minLength = 1)
+    @Schema(description = "Only entries of this kind")
+    @interface OfKind {}
+
+    @Retention(RetentionPolicy.RUNTIME)
+    @Schema(description = "Only the entries of the transaction with this id")
+    @interface OfTransaction {}
+
+    @Retention(RetentionPolicy.RUNTIME)
+    @Schema(description = "Only entries that show this `reference`", minLength = 1)
     @interface OfReference {}
 }

@@ -65,11 +65,12 @@ public class WalletEntriesResource {
     public EntryViews.EntryPageView listWalletEntries(
             @PathParam("id") String id,
             @QueryParam("asset") @EntryQuery.OfAsset @Nullable String asset,
-            @QueryParam("kind") @Pattern(regexp = EntryQuery.KINDS) @Nullable String kind,
+            @QueryParam("kind") @EntryQuery.OfKind @Pattern(regexp = EntryQuery.KINDS) @Nullable String kind,
             @QueryParam("memo") @ByMemo @Nullable String memo,
             @QueryParam("counterparty") @ByCounterparty @Nullable String counterparty,
             @QueryParam("reference") @EntryQuery.OfReference @Nullable String reference,
             @QueryParam("transaction")
+                    @EntryQuery.OfTransaction
                     @Pattern(regexp = TextFormats.HASH, message = TextFormats.HASH_EXPECTED)
                     @Nullable
                     String transaction,
@@ -99,11 +100,12 @@ public class WalletEntriesResource {
     public Response getWalletEntriesCsv(
             @PathParam("id") String id,
             @QueryParam("asset") @EntryQuery.OfAsset @Nullable String asset,
-            @QueryParam("kind") @Pattern(regexp = EntryQuery.KINDS) @Nullable String kind,
+            @QueryParam("kind") @EntryQuery.OfKind @Pattern(regexp = EntryQuery.KINDS) @Nullable String kind,
             @QueryParam("memo") @ByMemo @Nullable String memo,
             @QueryParam("counterparty") @ByCounterparty @Nullable String counterparty,
             @QueryParam("reference") @EntryQuery.OfReference @Nullable String reference,
             @QueryParam("transaction")
+                    @EntryQuery.OfTransaction
                     @Pattern(regexp = TextFormats.HASH, message = TextFormats.HASH_EXPECTED)
                     @Nullable
                     String transaction,
