@@ -70,7 +70,7 @@ class SwaggerPageTest extends PageTestBase {
 
         assertThat(call.locator(".live-responses-table tbody .response-col_status"))
                 .hasText("202");
-        assertThat(call.locator(".live-responses-table")).containsText("order 4711");
+        assertThat(call.locator(".live-responses-table")).containsText("order-4711");
         Assertions.assertThat(requests).allMatch(url -> url.startsWith(proxy) || url.startsWith("data:"));
         WalletSteps.mineWhatWaits(chain);
     }
