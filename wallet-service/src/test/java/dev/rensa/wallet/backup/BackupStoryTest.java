@@ -76,7 +76,10 @@ class BackupStoryTest {
 
     private static final PublicKey RECIPIENT = PublicKey.fromHex("11".repeat(32));
 
-    /** AssetStoryTest and ConversionTest restore the tables of assets, and PostgresSaleReplicasTest those of a shop. */
+    /**
+     * AssetStoryTest and ConversionTest restore the tables of assets, PostgresSaleReplicasTest those of a shop, and
+     * EntriesStoryTest the books.
+     */
     private static final Set<String> MAY_BE_EMPTY = Set.of(
             "webhook_delivery",
             "replaced_transaction",
@@ -97,6 +100,12 @@ class BackupStoryTest {
             "till_hour",
             "found_earning",
             "sale_undo_key",
+            "book_progress",
+            "book_block",
+            "book",
+            "book_entry",
+            "book_asset",
+            "gone_entry",
             "recovery");
 
     private static final PublicKey WATCHED = PublicKey.fromHex("22".repeat(32));

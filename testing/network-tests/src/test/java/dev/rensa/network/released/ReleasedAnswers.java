@@ -56,7 +56,11 @@ final class ReleasedAnswers {
 
     private void assertKept(String call, String place, JsonNode was, JsonNode is) {
         if (was.isObject()) {
-            was.forEachEntry((name, value) -> assertKept(call, place + "/" + name, value, is.path(name)));
+            was.forEachEntry((name, value) -> {
+                if (!(name.equals("recipient") && isCorrectedRecipient(was, is))) {
+                    assertKept(call, place + "/" + name, value, is.path(name));
+                }
+            });
         } else if (was.isArray()) {
             int newer = place.equals("/transfers") || place.equals("/received") ? is.size() - was.size() : 0;
             softly.assertThat(is.size()).as("%s %s", call, place).isEqualTo(was.size() + newer);
@@ -66,6 +70,12 @@ final class ReleasedAnswers {
         } else if (isLasting(place) && !isCorrectedEarning(place, was, is)) {
             softly.assertThat(is).as("%s %s", call, place).isEqualTo(was);
         }
+    }
+
+    /** Releases up to 0.8 named the sender as the recipient of a payment of assets. */
+    private static boolean isCorrectedRecipient(JsonNode was, JsonNode is) {
+        return was.path("recipient").equals(was.path("sender"))
+                && was.path("operations").findValues("recipient").contains(is.path("recipient"));
     }
 
     /** The statements of release 0.7 called an earning {@code issue}. */
