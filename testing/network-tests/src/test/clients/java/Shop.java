@@ -35,7 +35,7 @@ class Shop {
         int listed = 0;
         String next = null;
         do {
-            var page = transfers.listTransfers(shop, "all", next, null, null, null, 1, order, null, null, null, null, null);
+            var page = transfers.listTransfers(shop, "all", next, null, null, null, 1, order, null, null, null, null, null, null, null);
             listed += page.getTransfers().size();
             next = page.getNext();
         } while (next != null);

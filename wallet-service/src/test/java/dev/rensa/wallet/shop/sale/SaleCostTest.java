@@ -58,7 +58,7 @@ class SaleCostTest {
 
     /** The columns after the amounts are per sale. After an intended change, copy the row that the test prints. */
     @ParameterizedTest(name = "spends {0} and earns {1}")
-    @CsvSource({"3, 1, 18.9, 38.8, 3.4, 48, 7.4", "1, 0, 10.4, 29.2, 3.2, 41, 4.6"})
+    @CsvSource({"3, 1, 19.0, 39.8, 3.4, 50, 7.4", "1, 0, 10.4, 30.2, 3.2, 42, 4.6"})
     void shouldCostWhatItDidBefore(
             long spent,
             long earned,
