@@ -128,7 +128,7 @@ public final class BookStore {
     void settleHolds(BookProgress progress, OpeningBalances state) {
         write(progress, sql -> {
             insert(sql, List.of(state.block()));
-            if (EntryWriter.settleHolds(sql, state)) {
+            if (OpeningEntries.settleHolds(sql, state)) {
                 sql.update(
                         "UPDATE book_progress SET summed_height = ?",
                         state.block().height());
@@ -254,7 +254,7 @@ public final class BookStore {
                     "UPDATE account SET coverage = ?, opened_height = ?, opened_at = ? WHERE public_key = ?",
                     opening.accounts(),
                     key -> Sql.values(BookCoverage.SEARCHING, block.height(), block.atMillis(), key.toHex()));
-            EntryWriter.open(sql, opening);
+            OpeningEntries.open(sql, opening);
             setSearched(sql, block);
             sql.update("UPDATE book_progress SET has_openings = 1");
         });

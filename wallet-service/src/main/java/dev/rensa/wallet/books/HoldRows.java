@@ -129,7 +129,7 @@ final class HoldRows {
         markComplete(sql, lastHeight);
     }
 
-    /** Does the same for blocks that no node has. Their takes are missing until {@link EntryWriter#settleHolds}. */
+    /** Does the same for blocks that no node has. Their takes are missing until {@link OpeningEntries#settleHolds}. */
     static void skip(Sql sql, long lastHeight) throws SQLException {
         markComplete(sql, lastHeight);
         sql.update("UPDATE book_progress SET lacks_holds = 1");
