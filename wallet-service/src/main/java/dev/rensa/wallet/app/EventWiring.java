@@ -87,6 +87,15 @@ class EventWiring {
             WebhookPayloads bodies,
             Clock clock,
             Progress progress) {
-        return new Dispatcher(store, feed, secrets, sender, new Retries(config.retries()), bodies::of, clock, progress);
+        return new Dispatcher(
+                store,
+                feed,
+                secrets,
+                sender,
+                new Retries(config.retries()),
+                bodies::of,
+                sequence -> bodies.gap(sequence, clock.millis()),
+                clock,
+                progress);
     }
 }

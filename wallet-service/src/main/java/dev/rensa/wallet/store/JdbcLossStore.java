@@ -51,6 +51,7 @@ public final class JdbcLossStore implements LossStore {
     static void open(Sql sql, Loss.Cause cause, long fromMillis, long untilMillis) throws SQLException {
         sql.update(OPEN, cause.code(), fromMillis, untilMillis);
         JdbcWalletNumberStore.change(sql, numbers -> numbers.afterLoss(fromMillis, untilMillis));
+        JdbcWebhookStore.planGap(sql);
     }
 
     @Override

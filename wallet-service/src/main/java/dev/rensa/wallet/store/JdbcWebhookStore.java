@@ -3,6 +3,7 @@ package dev.rensa.wallet.store;
 import dev.rensa.service.database.Database;
 import dev.rensa.service.database.Sql;
 import dev.rensa.wallet.key.WalletId;
+import dev.rensa.wallet.transfer.EventCounter;
 import dev.rensa.wallet.transfer.NoticeType;
 import dev.rensa.wallet.webhook.Delivery;
 import dev.rensa.wallet.webhook.Webhook;
@@ -33,6 +34,8 @@ public final class JdbcWebhookStore implements WebhookStore {
             "INSERT INTO webhook (id, label, url, sealed_secret, types, asset_types, wallet_id, position, created_at, created_by)"
                     + " SELECT ?, ?, ?, ?, ?, ?, ?, ?, ?, ? WHERE (SELECT COUNT(*) FROM webhook) < "
                     + Webhook.MAX_WEBHOOKS;
+
+    private static final String PLAN = Sql.insert("webhook_delivery", "webhook_id, seq, state, attempts, next_at");
 
     /** Only one replica at a time delivers to a webhook. */
     private static final String TAKE_TURN = "UPDATE webhook SET busy_until = ? WHERE id = ? AND busy_until <= ?";
@@ -122,11 +125,25 @@ public final class JdbcWebhookStore implements WebhookStore {
             String move = "UPDATE webhook SET position = ? WHERE id = ? AND position = ?";
             if (sql.update(move, position, webhook.id(), webhook.position()) == 1) {
                 sql.batch(
-                        Sql.insert("webhook_delivery", "webhook_id, seq, state, attempts, next_at"),
+                        PLAN,
                         sequences,
                         sequence -> Sql.values(webhook.id(), sequence, Delivery.WAITING, 0, nowMillis));
             }
         });
+    }
+
+    /**
+     * Tells the webhooks of entries that the database has gone back, because it cannot reverse what it has forgotten.
+     * Their delivery gets a number that no event has.
+     */
+    static void planGap(Sql sql) throws SQLException {
+        List<Webhook> listeners = sql.query(SELECT, JdbcWebhookStore::read).stream()
+                .filter(Webhook::wantsEntries)
+                .toList();
+        if (!listeners.isEmpty()) {
+            long number = EventCounter.take(sql, 1);
+            sql.batch(PLAN, listeners, each -> Sql.values(each.id(), number, Delivery.WAITING, 0, 0L));
+        }
     }
 
     @Override

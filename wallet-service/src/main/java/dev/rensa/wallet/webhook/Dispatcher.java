@@ -26,6 +26,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Function;
+import java.util.function.LongFunction;
 import org.jboss.logging.Logger;
 
 /**
@@ -55,6 +56,7 @@ public final class Dispatcher {
     private final Sender sender;
     private final Retries retries;
     private final Function<Notice, byte[]> bodies;
+    private final LongFunction<byte[]> gaps;
     private final Clock clock;
     private final Progress progress;
     private final Task task;
@@ -80,6 +82,7 @@ public final class Dispatcher {
      * Creates a dispatcher; {@link #round()} drives it.
      *
      * @param bodies the body of a step, the same on every call
+     * @param gaps the body of a {@code gap} with a number
      */
     public Dispatcher(
             WebhookStore store,
@@ -88,6 +91,7 @@ public final class Dispatcher {
             Sender sender,
             Retries retries,
             Function<Notice, byte[]> bodies,
+            LongFunction<byte[]> gaps,
             Clock clock,
             Progress progress) {
         this.progress = progress;
@@ -98,6 +102,7 @@ public final class Dispatcher {
         this.sender = sender;
         this.retries = retries;
         this.bodies = bodies;
+        this.gaps = gaps;
         this.clock = clock;
     }
 
@@ -294,6 +299,10 @@ public final class Dispatcher {
                 .filter(each -> each.sequence() == delivery.sequence())
                 .map(each -> each instanceof EntryNotice entry ? entry.forWebhookOf(webhook.wallet()) : each)
                 .findFirst();
+        if (notice.isEmpty() && webhook.wantsEntries()) {
+            String id = "gap-" + feed.epoch() + "-" + delivery.sequence();
+            return sender.send(webhook, secret, id, gaps.apply(delivery.sequence()), null);
+        }
         return notice.isEmpty()
                 ? new Sender.Result("the event no longer exists")
                 : sender.send(

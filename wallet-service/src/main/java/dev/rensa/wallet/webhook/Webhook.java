@@ -45,6 +45,11 @@ public record Webhook(
         return new TransferFeed.Filter(wallet, null, types);
     }
 
+    /** Whether its receiver keeps balances from entries. */
+    public boolean wantsEntries() {
+        return filter().wantsEntries();
+    }
+
     /**
      * How an attempt went.
      *

@@ -4,6 +4,9 @@
 /// log also writes the deliveries. After each request another transaction removes or reschedules them. One
 /// replica at a time serves a webhook, so the order is kept. A kill can repeat a request, with the id that the
 /// receiver already knows.
+///
+/// **A receiver of entries gets `gap` for a number without an event.** A database that went back plans such a delivery.
+/// An entry that is announced again under a new number can leave one too. The receiver then rebuilds its sums.
 @NullMarked
 package dev.rensa.wallet.webhook;
 

@@ -178,6 +178,7 @@ class HoldIncomeTest {
                     sender,
                     new Retries(List.of()),
                     notice -> notice.type().code().getBytes(StandardCharsets.UTF_8),
+                    _ -> new byte[0],
                     bench.clock,
                     bench.wallet.progress());
             BiConsumer<String, String> register = (path, type) ->

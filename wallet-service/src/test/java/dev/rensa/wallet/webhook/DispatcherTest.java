@@ -36,6 +36,7 @@ import java.net.InetAddress;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.sql.SQLException;
@@ -77,6 +78,7 @@ class DispatcherTest {
     private final TestClock clock = new TestClock();
     private final Progress progress = new Progress(clock::millis);
     private final HostRule hosts = new HostRule(Set.of("127.0.0.1"));
+    private final FakeChain chain = FakeChain.development();
     private WalletBench bench;
     private FakeReceiver receiver;
     private Sender sender;
@@ -91,12 +93,15 @@ class DispatcherTest {
 
     @BeforeEach
     void open() throws IOException {
-        FakeChain chain = FakeChain.development();
-        TestDatabase home = database(directory);
-        bench = new WalletBench(home, directory, chain, List.of(new FakeNode("a", chain), new FakeNode("b", chain)));
-        WalletDatabase database = home.open();
         receiver = new FakeReceiver();
         sender = new Sender(HttpClient.newBuilder(), hosts, Patience.BOUND, clock);
+        openWallet(directory);
+    }
+
+    private void openWallet(Path folder) {
+        TestDatabase home = database(folder);
+        bench = new WalletBench(home, folder, chain, List.of(new FakeNode("a", chain), new FakeNode("b", chain)));
+        WalletDatabase database = home.open();
         feed = new JdbcTransferFeed(database);
         store = new JdbcWebhookStore(database);
         secrets = new SealedTexts(bench.vault());
@@ -497,6 +502,27 @@ class DispatcherTest {
     }
 
     @Test
+    void shouldSendAGapToTheWebhooksOfEntriesAfterEachRestore() throws IOException {
+        String passphrase = "correct horse battery staple";
+        Webhook books = create(NoticeType.named("entry")).webhook();
+        Webhook orders = create(NoticeType.named("received")).webhook();
+        byte[] backup = bench.backup(passphrase);
+
+        for (int restores = 0; restores < 2; restores++) {
+            bench.close();
+            openWallet(Files.createTempDirectory(directory, "restored"));
+            bench.restore(backup, passphrase);
+
+            assertThat(webhooks.waiting(books)).isOne();
+            assertThat(webhooks.waiting(orders)).isZero();
+            tellUntil(dispatcher(store), () -> webhooks.waiting(books) == 0);
+        }
+
+        assertThat(receiver.messages()).extracting(Message::body).containsExactly("gap", "gap");
+        assertThat(receiver.messages()).extracting(Message::id).doesNotHaveDuplicates();
+    }
+
+    @Test
     void shouldKeepTheSecretSealed() {
         Webhooks.Created created = create(Set.of());
 
@@ -522,6 +548,7 @@ class DispatcherTest {
                 by,
                 RETRIES,
                 notice -> text(notice).getBytes(StandardCharsets.UTF_8),
+                _ -> "gap".getBytes(StandardCharsets.UTF_8),
                 clock,
                 progress);
     }

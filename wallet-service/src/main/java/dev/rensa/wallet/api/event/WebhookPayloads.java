@@ -10,6 +10,7 @@ import java.util.Map;
 public final class WebhookPayloads {
 
     private static final String TEST = "webhook.test";
+    private static final String GAP = "gap";
 
     private final EventPresenter presenter;
     private final ObjectMapper json;
@@ -28,6 +29,11 @@ public final class WebhookPayloads {
 
     public byte[] test(long nowMillis) {
         return write(new Message(TEST, Instant.ofEpochMilli(nowMillis).toString(), Map.of()));
+    }
+
+    /** Says that the receiver may have missed events, or may have some that the wallet has forgotten. */
+    public byte[] gap(long sequence, long nowMillis) {
+        return write(new Message(GAP, Instant.ofEpochMilli(nowMillis).toString(), Map.of("sequence", sequence)));
     }
 
     private byte[] write(Message message) {
