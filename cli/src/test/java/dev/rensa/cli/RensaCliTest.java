@@ -289,6 +289,15 @@ class RensaCliTest {
     }
 
     @Test
+    void shouldNotDenyAReferenceThatTheDatabaseMayHaveLost() {
+        wallet.on("GET /transfers?asset=all&reference=bill-7&state=open", "{'transfers':[]}");
+        wallet.on("GET /entries?reference=bill-7", "{'entries':[],'settled':false,'mayBePaid':true}");
+
+        assertThat(run("history --reference bill-7").out()).contains("may have been paid");
+        assertThat(run("history --reference bill-7 --json").out()).contains("\"mayBePaid\":true");
+    }
+
+    @Test
     void shouldNotDenyLostPaymentsWhileTheWalletRecovers() {
         wallet.on("GET /transfers?asset=all&state=lost", "{'transfers':[]}");
         assertThat(run("history --lost").out()).contains("No payments");

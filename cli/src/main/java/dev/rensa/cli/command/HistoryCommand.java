@@ -34,6 +34,10 @@ public final class HistoryCommand {
     private static final String INCOMPLETE = "incompleteUpToHeight";
     private static final String SEARCHING = "searching";
     private static final String MAY_BE_PAID = "mayBePaid";
+    private static final String NOT_IN_DATABASE = "The wallet's database has no such payment.";
+    private static final String MAY_HAVE_BEEN_PAID =
+            "This request may have been paid: the ledger has payments that the wallet's database lacks, as after a restore."
+                    + " Do not pay by hand. Repeat the request with its idempotency key.";
 
     private HistoryCommand() {}
 
@@ -119,6 +123,10 @@ public final class HistoryCommand {
                 .toList();
         Object gap = page.json().find(INCOMPLETE).orElse(null);
         boolean isSearching = page.json().flag(SEARCHING);
+        boolean mayBePaid = page.json().flag(MAY_BE_PAID) && open.isEmpty();
+        if (mayBePaid) {
+            listing.sayIfEmpty(NOT_IN_DATABASE);
+        }
         if (!open.isEmpty()) {
             terminal.say("Open payments:");
             terminal.say(search.table(open));
@@ -128,6 +136,7 @@ public final class HistoryCommand {
                 JsonObject.EMPTY
                         .with(INCOMPLETE, gap)
                         .with(SEARCHING, isSearching ? true : null)
+                        .with(MAY_BE_PAID, mayBePaid ? true : null)
                         .with("open", open.stream().map(HistoryLine::json).toList()),
                 "entries",
                 entries.stream().map(Entry::json).toList(),
@@ -138,6 +147,9 @@ public final class HistoryCommand {
                         search.withIds(),
                         search.session()),
                 terminal);
+        if (mayBePaid) {
+            terminal.say(MAY_HAVE_BEEN_PAID);
+        }
         if (gap != null) {
             terminal.say("Entries up to block " + gap + " may be missing, because the nodes lack old blocks. Add a node"
                     + " with all blocks to rensa.wallet.nodes.");
@@ -169,7 +181,7 @@ public final class HistoryCommand {
         JsonObject others = JsonObject.EMPTY;
         if (mayBePaid) {
             others = others.with(MAY_BE_PAID, true);
-            listing.sayIfEmpty("The wallet's database has no payment with this idempotency key.");
+            listing.sayIfEmpty(NOT_IN_DATABASE);
         }
         if (!requests.isEmpty()) {
             others = others.with(
@@ -179,9 +191,7 @@ public final class HistoryCommand {
         listing.show(others, "payments", items, search.table(lines), session.terminal());
         requests.forEach(request -> session.terminal().say(describe(request)));
         if (mayBePaid) {
-            String warning = "This key may have been paid: the ledger has payments that the wallet's database lacks, as"
-                    + " after a restore. Do not pay by hand. Repeat the request with this key.";
-            session.terminal().say(warning);
+            session.terminal().say(MAY_HAVE_BEEN_PAID);
         }
     }
 
@@ -213,6 +223,10 @@ public final class HistoryCommand {
         @Option(names = "--memo", paramLabel = "TEXT", description = "with exactly this memo")
         @Nullable
         String memo;
+
+        @Option(names = "--reference", paramLabel = "TEXT", description = "with exactly this private reference")
+        @Nullable
+        String reference;
 
         @Option(names = "--state", paramLabel = "STATE", description = "such as submitted, final, failed or expired")
         @Nullable
@@ -259,6 +273,7 @@ public final class HistoryCommand {
                             ? Where.coins()
                             : Where.asset(session.asset(symbol).symbol());
             where = memo == null ? where : where.memo(memo);
+            where = reference == null ? where : where.reference(reference);
             where = state == null ? where : where.state(state);
             where = lost ? where.lost() : where;
             where = open ? where.open() : where;

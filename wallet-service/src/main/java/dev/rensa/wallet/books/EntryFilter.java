@@ -28,8 +28,24 @@ public record EntryFilter(
         @Nullable EntryKind kind,
         @Nullable String memo,
         @Nullable PublicKey counterparty,
-        @Nullable Set<TransactionId> transactions,
+        @Nullable Transactions transactions,
         BookPeriod period) {
+
+    /**
+     * Some transactions.
+     *
+     * @param withHolds whether the other steps of their holds count too. A few unrelated ones can then be among them
+     */
+    public record Transactions(Set<TransactionId> ids, boolean withHolds) {
+        public static Transactions only(TransactionId id) {
+            return new Transactions(Set.of(id), false);
+        }
+    }
+
+    EntryFilter of(Set<TransactionId> ids) {
+        return new EntryFilter(
+                wallets, account, assets, kind, memo, counterparty, new Transactions(ids, false), period);
+    }
 
     boolean accepts(Entry entry) {
         Posting posting = entry.posting();
@@ -42,7 +58,7 @@ public record EntryFilter(
                         || memo.equals(posting.label().memo()))
                 && (counterparty == null || counterparty.equals(posting.counterparty()))
                 && (transactions == null
-                        || (posting.transaction() != null && transactions.contains(posting.transaction())))
+                        || (posting.transaction() != null && transactions.ids().contains(posting.transaction())))
                 && period.contains(entry.atMillis());
     }
 

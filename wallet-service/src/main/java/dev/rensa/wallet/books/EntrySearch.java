@@ -64,7 +64,8 @@ public final class EntrySearch {
         this.reader = new BookReader(sql);
         this.sql = sql;
         this.dialect = dialect;
-        this.filter = filter;
+        EntryFilter.Transactions some = filter.transactions();
+        this.filter = some != null && some.withHolds() ? filter.of(HoldSteps.withOtherSteps(sql, some.ids())) : filter;
         this.fromPlace = placeAt(filter.period().fromMillis());
         this.books = filter.wallets().isEmpty() ? null : readBooks();
     }
@@ -118,7 +119,7 @@ public final class EntrySearch {
     /** At least the highest places of so many candidates. */
     private List<Long> places(long untilPlace, int count) throws SQLException {
         if (filter.transactions() != null) {
-            return ofTransactions(filter.transactions(), untilPlace);
+            return ofTransactions(filter.transactions().ids(), untilPlace);
         }
         List<List<Long>> byIndex = new ArrayList<>();
         if (filter.memo() != null) {

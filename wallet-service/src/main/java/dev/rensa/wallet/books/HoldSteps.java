@@ -8,6 +8,7 @@ import dev.rensa.service.database.Database;
 import dev.rensa.service.database.Sql;
 import dev.rensa.wallet.entry.Entry;
 import jakarta.inject.Singleton;
+import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -46,10 +47,10 @@ public final class HoldSteps {
     }
 
     /** Some transactions, and the other steps of their holds. A few unrelated ones can be among them. */
-    public Set<TransactionId> withOtherSteps(List<TransactionId> transactions) {
+    static Set<TransactionId> withOtherSteps(Sql sql, Set<TransactionId> transactions) throws SQLException {
         Set<TransactionId> all = new HashSet<>(transactions);
-        for (List<TransactionId> some : Sql.chunks(transactions)) {
-            all.addAll(database.queryWithFreshPlan(
+        for (List<TransactionId> some : Sql.chunks(List.copyOf(transactions))) {
+            all.addAll(sql.queryWithFreshPlan(
                     "SELECT transaction_id FROM book_entry WHERE hold IS NOT NULL AND hold IN (SELECT hold FROM book_entry"
                             + " WHERE transaction_id IS NOT NULL AND substr(transaction_id, 1, 4) IN "
                             + Sql.placeholders(some.size()) + ")",

@@ -264,6 +264,10 @@ class TillApiTest {
                 id);
         try {
             as(ADMIN).get("/transfers?idempotencyKey=lost").then().body("mayBePaid", equalTo(true));
+            as(ADMIN).get("/transfers?reference=lost").then().body("mayBePaid", equalTo(true));
+            Rounds.await()
+                    .untilAsserted(() ->
+                            as(ADMIN).get("/entries?reference=lost").then().body("mayBePaid", equalTo(true)));
             assertThat(as(ADMIN)
                             .get("/transfers?idempotencyKey=lost&before=" + "f".repeat(32))
                             .asString())

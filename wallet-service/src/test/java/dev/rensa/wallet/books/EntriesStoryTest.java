@@ -155,6 +155,23 @@ class EntriesStoryTest {
     }
 
     @Test
+    void shouldFindTheEndOfAHoldThatTheBooksHaveNotReadYet() {
+        HoldTerms hold = hold(Leg.ofCoins(30));
+        service.settle();
+        Posting placed = service.list(BooksBench.filter(guest), 10).getFirst().posting();
+        traders.attempt(hold.payee(), new HoldOperation.Take(hold, 24));
+        service.track();
+
+        EntryFilter.Transactions steps = new EntryFilter.Transactions(Set.of(placed.transaction()), true);
+        EntryFilter filter = new EntryFilter(
+                List.of(guest), null, AssetChoice.COINS, EntryKind.TAKE, null, null, steps, BookPeriod.ALWAYS);
+
+        assertThat(service.list(filter, 10))
+                .extracting(entry -> text(entry.posting()))
+                .containsExactly("take 0 -24");
+    }
+
+    @Test
     void shouldLetPointsExpireThatReturnToAnExpiredLot() {
         Day today = traders.issuer.day(0);
         traders.issuer.issue(KEYS.getFirst(), 100, today);
@@ -388,7 +405,9 @@ class EntriesStoryTest {
                             ? posting.label().memo()
                             : null,
                     random.nextInt(3) == 0 ? posting.counterparty() : null,
-                    random.nextInt(4) == 0 && posting.transaction() != null ? Set.of(posting.transaction()) : null,
+                    random.nextInt(4) == 0 && posting.transaction() != null
+                            ? EntryFilter.Transactions.only(posting.transaction())
+                            : null,
                     random.nextBoolean()
                             ? BookPeriod.ALWAYS
                             : new BookPeriod(sample.atMillis(), until, ZoneOffset.UTC));

@@ -194,7 +194,7 @@ public class BookResource {
         return new BookSubject(
                 wallet.id(),
                 account == null ? null : WalletLookup.account(wallet, account).index(),
-                asset == null || asset.equals(nodes.requireNetwork().coinSymbol()) ? null : assets.definition(asset));
+                asset == null || assets.isCoin(asset) ? null : assets.definition(asset));
     }
 
     private BookPresenter presenter(BookSubject subject) {

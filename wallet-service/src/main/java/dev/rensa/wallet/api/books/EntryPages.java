@@ -30,7 +30,6 @@ import jakarta.ws.rs.core.StreamingOutput;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -85,7 +84,7 @@ public final class EntryPages {
                 wallet == null || account == null
                         ? null
                         : WalletLookup.account(wallet, account).index(),
-                choice(network, query.asset()),
+                query.asset() == null ? AssetChoice.EVERYTHING : assets.choice(query.asset()),
                 query.kind() == null ? null : EntryKind.valueOf(query.kind().toUpperCase(Locale.ROOT)),
                 query.memo(),
                 query.counterparty() == null
@@ -105,29 +104,29 @@ public final class EntryPages {
                 BookQuestions.ask(() -> lists.page(listing.filter(), position, limit, !listing.isOfOneWallet()));
         EntryOrigins origins = origins(page);
         EntryPosition next = page.next();
+        List<Entry> shown = shown(listing, origins, page);
+        // The ledger does not show the reference of a payment that the database has lost.
+        boolean mayBePaid = listing.reference() != null
+                && after == null
+                && shown.isEmpty()
+                && payments.lacksTransfers(nodes.requireNetwork().hash());
         return new EntryViews.EntryPageView(
-                shown(listing, origins, page).stream()
+                shown.stream()
                         .map(entry -> presenter.of(origins.marked(entry), request(listing, origins, entry)))
                         .toList(),
                 page.isSettled(),
                 page.isComplete() ? null : true,
                 page.openedHeight(),
-                next == null ? null : next.toText());
+                next == null ? null : next.toText(),
+                mayBePaid ? true : null);
     }
 
-    /** A table cannot say that it lacks accounts, so it waits for all of them. One that is too long ends with an error. */
+    /** A table cannot say that it lacks accounts, so it waits for all of them. */
     Response table(Listing listing) {
         EntryPage first = BookQuestions.ask(() -> lists.page(listing.filter(), null, CSV_PAGE, false));
         StreamingOutput body = out -> {
             CsvTable table = new CsvTable(out, EntryPresenter.COLUMNS.toArray(String[]::new));
-            long rows = 0;
             for (EntryPage page = first; page != null; page = following(listing, page)) {
-                rows += page.entries().size();
-                if (rows > CsvTable.MAX_ROWS) {
-                    throw new ProblemException(
-                            WalletProblem.TOO_MANY_ROWS,
-                            "a table has at most " + CsvTable.MAX_ROWS + " rows: choose a shorter period");
-                }
                 EntryOrigins origins = origins(page);
                 for (Entry entry : shown(listing, origins, page)) {
                     presenter.write(
@@ -171,19 +170,13 @@ public final class EntryPages {
         return request != null && listing.scope().permits(request.wallet().value()) ? request : null;
     }
 
-    private AssetChoice choice(Network network, @Nullable String asset) {
-        if (asset == null) {
-            return AssetChoice.EVERYTHING;
+    private EntryFilter.@Nullable Transactions transactions(Network network, WalletScope scope, EntryQuery query) {
+        if (query.transaction() != null) {
+            return EntryFilter.Transactions.only(
+                    TransactionId.fromHex(query.transaction().toLowerCase(Locale.ROOT)));
         }
-        return asset.equals(network.coinSymbol()) ? AssetChoice.COINS : assets.choice(asset);
-    }
-
-    private @Nullable Set<TransactionId> transactions(Network network, WalletScope scope, EntryQuery query) {
-        Set<TransactionId> named = query.transaction() == null
-                ? null
-                : Set.of(TransactionId.fromHex(query.transaction().toLowerCase(Locale.ROOT)));
         if (query.reference() == null) {
-            return named;
+            return null;
         }
         List<TransferIndex.Signed> requests = transfers.byReference(
                 network.hash(), scope.sorted(), query.reference(), MAX_REQUESTS_PER_REFERENCE + 1);
@@ -193,11 +186,7 @@ public final class EntryPages {
                     "over " + MAX_REQUESTS_PER_REFERENCE
                             + " transfers have this reference: list a period without it, and compare the references");
         }
-        return holds
-                .withOtherSteps(
-                        requests.stream().map(TransferIndex.Signed::transaction).toList())
-                .stream()
-                .filter(transaction -> named == null || named.contains(transaction))
-                .collect(Collectors.toSet());
+        return new EntryFilter.Transactions(
+                requests.stream().map(TransferIndex.Signed::transaction).collect(Collectors.toSet()), true);
     }
 }

@@ -68,5 +68,6 @@ public final class EntryViews {
             boolean settled,
             @Nullable Boolean searching,
             @Nullable Long incompleteUpToHeight,
-            @Nullable String next) {}
+            @Nullable String next,
+            @Nullable Boolean mayBePaid) {}
 }

@@ -28,7 +28,7 @@ public final class BookInputs {
     public @interface PeriodZone {}
 
     @Retention(RetentionPolicy.RUNTIME)
-    @Schema(description = "Symbol or id of an asset. Default: coins", minLength = 1)
+    @Schema(description = "The symbol of the coin, or the symbol or id of an asset. Default: coins", minLength = 1)
     public @interface OneAsset {}
 
     @Retention(RetentionPolicy.RUNTIME)

@@ -90,8 +90,11 @@ public final class PaymentPages {
                         limit));
         Found found = key == null ? new Found(read.get(), List.of()) : withKey(filter, key, before == null, read);
         List<Transfer> page = found.transfers().entries();
-        // The ledger does not show the key of a payment that the database has lost.
-        boolean mayBePaid = key != null && before == null && page.isEmpty() && lists.lacksTransfers(filter.network());
+        // The ledger shows neither the key nor the reference of a payment that the database has lost.
+        boolean mayBePaid = (key != null || own.reference() != null)
+                && before == null
+                && page.isEmpty()
+                && lists.lacksTransfers(filter.network());
         Map<TransferId, Long> blockTimes = times.of(page);
         return new PaymentViews.TransferPage(
                 page.stream()

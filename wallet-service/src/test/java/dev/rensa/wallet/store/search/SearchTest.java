@@ -48,7 +48,6 @@ import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Set;
 import java.util.function.IntPredicate;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -264,8 +263,8 @@ class SearchTest {
     @Test
     void shouldFindEntries() {
         BookPeriod early = new BookPeriod(9, 12, ZoneOffset.UTC);
-        Set<TransactionId> tenth =
-                Set.of(TransactionId.fromHex(SearchRows.key(10).toHex()));
+        EntryFilter.Transactions tenth = EntryFilter.Transactions.only(
+                TransactionId.fromHex(SearchRows.key(10).toHex()));
 
         assertThat(entries(ALL, null, null, BookPeriod.ALWAYS)).hasSize(PAGE).startsWith(5_000L);
         assertThat(entries(ALL, "dues", null, BookPeriod.ALWAYS)).hasSize(PAGE).startsWith(5_000L);
@@ -287,7 +286,8 @@ class SearchTest {
                 List.of(), null, AssetChoice.EVERYTHING, null, null, SearchRows.key(number), null, BookPeriod.ALWAYS);
     }
 
-    private List<Long> entries(List<String> wallets, String memo, Set<TransactionId> transactions, BookPeriod period) {
+    private List<Long> entries(
+            List<String> wallets, String memo, EntryFilter.Transactions transactions, BookPeriod period) {
         return entries(new EntryFilter(
                 wallets.stream().map(WalletId::new).toList(),
                 null,
