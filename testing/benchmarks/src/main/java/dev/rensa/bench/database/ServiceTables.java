@@ -42,6 +42,7 @@ public record ServiceTables(String url) {
     /** Waits until a wallet's books have a block. */
     public void awaitBooks(long height) {
         awaitZero("the books are current", "SELECT 1 WHERE (SELECT MAX(height) FROM book_block) < " + height);
+        awaitZero("all entries have their events", "SELECT COUNT(*) FROM book_entry WHERE event IS NULL");
     }
 
     /** Waits until a query gives 0 or no row. */

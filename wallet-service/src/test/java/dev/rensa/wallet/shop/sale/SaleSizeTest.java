@@ -6,18 +6,24 @@ import dev.rensa.protocol.asset.Day;
 import dev.rensa.protocol.transaction.AssetOperation;
 import dev.rensa.protocol.transaction.AssetOperation.Issue;
 import dev.rensa.service.progress.Progress;
+import dev.rensa.wallet.books.Announcer;
 import dev.rensa.wallet.books.BookStore;
 import dev.rensa.wallet.books.Bookkeeper;
 import dev.rensa.wallet.fixture.TestDatabase;
+import dev.rensa.wallet.fixture.WalletBench;
 import dev.rensa.wallet.key.Account;
+import dev.rensa.wallet.node.Assets;
+import dev.rensa.wallet.node.Nodes;
 import dev.rensa.wallet.shop.card.CardCode;
 import dev.rensa.wallet.store.WalletDatabase;
+import dev.rensa.wallet.transfer.tracking.Tracker;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Gatherers;
@@ -108,15 +114,20 @@ class SaleSizeTest {
                 .allMatch(sale -> sale.spending().isFinal() && sale.earning().isFinal()));
     }
 
-    /** The size after books and totals have caught up. */
+    /** The size after books, events and totals have caught up. */
     private long settledBytes(Cafe cafe) throws SQLException {
         WalletDatabase database = cafe.shop.wallet.database();
         Bookkeeper bookkeeper = new Bookkeeper(cafe.shop.wallet.nodes(), new BookStore(database), Progress.monotonic());
+        Nodes nodes = cafe.shop.wallet.nodes();
+        Tracker.Settings settings = new Tracker.Settings(
+                WalletBench.CONFIRMATIONS, Duration.ZERO, WalletBench.LEASE, Duration.ZERO, Runnable::run);
+        Announcer announcer = new Announcer(database, nodes, new Assets(nodes), settings, Progress.monotonic());
         cafe.shop.wallet.lookUntil(() -> {
             cafe.shop.runJobs();
             bookkeeper.round();
             return database.number("SELECT MAX(height) FROM book_block") == cafe.chain.height();
         });
+        announcer.round();
         return compactedBytes(cafe);
     }
 
