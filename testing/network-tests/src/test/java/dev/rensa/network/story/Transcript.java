@@ -32,9 +32,6 @@ final class Transcript {
     private static final Pattern ID = Pattern.compile(
             "\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}|\\p{XDigit}{16,}|(?<=\\p{XDigit}{64}\\.)\\p{XDigit}{8}");
 
-    /** The release has no outcome, and its sentences count in mon. */
-    private static final Set<String> NEW_IN_PROBLEMS = Set.of("outcome", "detail", "cause");
-
     private static final int SHOWN_DIFFERENCES = 10;
 
     private final List<Entry> entries = new ArrayList<>();
@@ -49,7 +46,7 @@ final class Transcript {
     }
 
     void add(String question, JsonNode answer) {
-        entries.add(new Entry(chapter + ": " + normalised(question), normalised(answer)));
+        entries.add(new Entry(chapter + ": " + normalised(question), normalised(IntendedChanges.without(answer))));
     }
 
     /** Ids are numbered in the order in which they appear, so a reference to the wrong payment is a difference. */
@@ -109,7 +106,6 @@ final class Transcript {
     private static Stream<String> differences(String place, JsonNode was, JsonNode is) {
         if (was.isObject() && is.isObject()) {
             return fieldsOf(was, is).stream()
-                    .filter(name -> !(is.has("title") && NEW_IN_PROBLEMS.contains(name)))
                     .flatMap(name -> differences(place + "/" + name, was.path(name), is.path(name)));
         }
         if (was.isArray() && is.isArray()) {
