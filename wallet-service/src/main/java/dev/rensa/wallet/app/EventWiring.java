@@ -88,14 +88,6 @@ class EventWiring {
             Clock clock,
             Progress progress) {
         return new Dispatcher(
-                store,
-                feed,
-                secrets,
-                sender,
-                new Retries(config.retries()),
-                bodies::of,
-                sequence -> bodies.gap(sequence, clock.millis()),
-                clock,
-                progress);
+                store, feed, secrets, sender, new Retries(config.retries()), bodies::of, bodies::gap, clock, progress);
     }
 }

@@ -82,7 +82,7 @@ public final class Dispatcher {
      * Creates a dispatcher; {@link #round()} drives it.
      *
      * @param bodies the body of a step, the same on every call
-     * @param gaps the body of a {@code gap} with a number
+     * @param gaps the body of a {@code gap} at a time
      */
     public Dispatcher(
             WebhookStore store,
@@ -301,7 +301,7 @@ public final class Dispatcher {
                 .findFirst();
         if (notice.isEmpty() && webhook.wantsEntries()) {
             String id = "gap-" + feed.epoch() + "-" + delivery.sequence();
-            return sender.send(webhook, secret, id, gaps.apply(delivery.sequence()), null);
+            return sender.send(webhook, secret, id, gaps.apply(clock.millis()), null);
         }
         return notice.isEmpty()
                 ? new Sender.Result("the event no longer exists")

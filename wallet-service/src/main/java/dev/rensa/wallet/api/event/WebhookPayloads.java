@@ -32,8 +32,8 @@ public final class WebhookPayloads {
     }
 
     /** Says that the receiver may have missed events, or may have some that the wallet has forgotten. */
-    public byte[] gap(long sequence, long nowMillis) {
-        return write(new Message(GAP, Instant.ofEpochMilli(nowMillis).toString(), Map.of("sequence", sequence)));
+    public byte[] gap(long nowMillis) {
+        return write(new Message(GAP, Instant.ofEpochMilli(nowMillis).toString(), Map.of()));
     }
 
     private byte[] write(Message message) {
