@@ -54,9 +54,9 @@ public final class EntryOrigins {
                 entry.isFinal());
     }
 
-    /** The payer of a hold sees its end under the hold's note, unless the request that has ended it has a reference. */
+    /** The payer of a hold sees its end under the hold's note, unless its own request with a reference has ended it. */
     public EntryNotice.@Nullable Request requestOf(Entry entry) {
-        Optional<TransferIndex.Signed> own =
+        Optional<TransferIndex.Signed> cause =
                 Optional.ofNullable(entry.posting().transaction()).map(requests::get);
         Optional<TransferIndex.Signed> hold = Optional.ofNullable(
                         entry.posting().hold())
@@ -64,14 +64,14 @@ public final class EntryOrigins {
                 .map(requests::get)
                 .filter(placed ->
                         placed.wallet().equals(entry.wallet()) && placed.note().reference() != null);
+        Optional<TransferIndex.Signed> own =
+                cause.filter(signed -> signed.wallet().equals(entry.wallet()));
         if (hold.isEmpty()
                 || own.filter(signed -> signed.note().reference() != null).isPresent()) {
-            return own.map(signed -> new EntryNotice.Request(signed.transfer(), signed.wallet(), signed.note()))
+            return cause.map(signed -> new EntryNotice.Request(signed.transfer(), signed.wallet(), signed.note()))
                     .orElse(null);
         }
-        TransferId transfer = own.filter(signed -> signed.wallet().equals(entry.wallet()))
-                .map(TransferIndex.Signed::transfer)
-                .orElse(null);
+        TransferId transfer = own.map(TransferIndex.Signed::transfer).orElse(null);
         return new EntryNotice.Request(transfer, entry.wallet(), hold.get().note());
     }
 }

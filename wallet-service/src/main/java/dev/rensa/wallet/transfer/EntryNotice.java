@@ -37,8 +37,10 @@ public record EntryNotice(
         if (wallet == null || request == null || wallet.equals(request.wallet())) {
             return this;
         }
+        boolean isPaid = entry.posting().amount() + entry.posting().held() > 0;
         RequestNote reference = new RequestNote(request.note().reference(), Map.of(), null);
-        return new EntryNotice(sequence, network, entry, new Request(null, request.wallet(), reference), isReversal);
+        Request shown = isPaid ? new Request(null, request.wallet(), reference) : null;
+        return new EntryNotice(sequence, network, entry, shown, isReversal);
     }
 
     @Override

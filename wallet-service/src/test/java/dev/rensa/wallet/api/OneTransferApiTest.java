@@ -37,6 +37,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A guest with 5 coins and 5 points pays a hotel. Each story is the same for both. */
@@ -251,15 +252,16 @@ class OneTransferApiTest {
     }
 
     @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void shouldShowTheEndOfAHoldUnderItsReference(boolean ofCoin) {
+    @CsvSource({"true, false", "false, false", "true, true", "false, true"})
+    void shouldShowTheEndOfAHoldUnderItsReference(boolean ofCoin, boolean takeHasAnother) {
         String asset = "'asset':'" + asset(ofCoin) + "',";
         String reference = "booking-" + guest;
         String terms =
                 "'quantity':'3','seconds':3600,'recipient':'" + address(hotel) + "','reference':'" + reference + "'";
         String id = finish(post(guest, "holds", "k", asset + terms)).getString("operations[0].hold.id");
 
-        finish(post(hotel, "holds/" + id + "/take", "k", asset + "'quantity':'2.4'"));
+        String take = asset + "'quantity':'2.4'" + (takeHasAnother ? ",'reference':'of-the-hotel'" : "");
+        finish(post(hotel, "holds/" + id + "/take", "k", take));
 
         JsonPath entries = get("/entries?asset=" + asset(ofCoin) + "&reference=" + reference);
         assertThat(entries.getList("entries.netQuantity")).containsExactly("-2.4", "0", "0");

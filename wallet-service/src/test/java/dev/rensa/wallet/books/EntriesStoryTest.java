@@ -283,6 +283,16 @@ class EntriesStoryTest {
         assertThat(paid.forWebhookOf(null)).isEqualTo(paid.forWebhookOf(payer)).isEqualTo(paid);
         assertThat(paid.forWebhookOf(guest).request())
                 .isEqualTo(new EntryNotice.Request(null, payer, new RequestNote("order-1", Map.of(), null)));
+
+        HoldTerms hold = hold(Leg.ofCoins(30));
+        traders.attempt(hold.payee(), new HoldOperation.Take(hold, 24));
+        service.settle();
+        assertThat(service.events())
+                .filteredOn(it -> it.entry().posting().held() < 0)
+                .map(it -> new EntryNotice(2, it.network(), it.entry(), paid.request(), false))
+                .as("the payer of a hold does not get the reference of the take")
+                .hasSize(2)
+                .allSatisfy(it -> assertThat(it.forWebhookOf(guest).request()).isNull());
     }
 
     @Test
