@@ -294,6 +294,7 @@ class RensaCliTest {
         wallet.on("GET /entries?reference=bill-7", "{'entries':[],'settled':false,'mayBePaid':true}");
 
         assertThat(run("history --reference bill-7").out()).contains("may have been paid");
+        assertThat(run("history --reference bill-7 --state orphaned").err()).contains("have no --reference");
         assertThat(run("history --reference bill-7 --json").out()).contains("\"mayBePaid\":true");
     }
 

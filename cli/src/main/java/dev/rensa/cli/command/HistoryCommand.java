@@ -34,7 +34,7 @@ public final class HistoryCommand {
     private static final String INCOMPLETE = "incompleteUpToHeight";
     private static final String SEARCHING = "searching";
     private static final String MAY_BE_PAID = "mayBePaid";
-    private static final String NOT_IN_DATABASE = "The wallet's database has no such payment.";
+    private static final String NOT_IN_DATABASE = "No payment in the wallet's database matches.";
     private static final String MAY_HAVE_BEEN_PAID =
             "This request may have been paid: the ledger has payments that the wallet's database lacks, as after a restore."
                     + " Do not pay by hand. Repeat the request with its idempotency key.";
@@ -266,6 +266,9 @@ public final class HistoryCommand {
                             .count()
                     > 1) {
                 throw CommandFailure.usage("Give only one of --state, --open, --unpaid and --lost.");
+            }
+            if (state == PaymentState.ORPHANED && reference != null) {
+                throw CommandFailure.usage("Orphaned payments are received ones, which have no --reference.");
             }
             Where where = symbol == null
                     ? Where.any()

@@ -46,8 +46,7 @@ public final class RequestReader {
         }
         long value = mon != null && hasMon ? integer(mon, "amount", Long.MIN_VALUE) : coins(coins);
         if (value <= 0) {
-            throw new ProblemException(
-                    RejectionReason.AMOUNT_NOT_POSITIVE, "the amount must be at least 1 mon, got " + value + " mon");
+            throw new ProblemException(RejectionReason.AMOUNT_NOT_POSITIVE, "the amount must be above zero");
         }
         return Amount.ofMon(value);
     }
