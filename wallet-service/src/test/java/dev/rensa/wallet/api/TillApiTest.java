@@ -280,9 +280,13 @@ class TillApiTest {
 
     private void sellsAndUndoes() {
         String sale = sale("'quantity':'120','earnQuantity':'5'");
-        awaited(till, "/sales", sale)
+        var sold = awaited(till, "/sales", sale)
                 .header("Preference-Applied", "wait=50")
-                .body("state", equalTo("final"), "earnState", equalTo("final"), "repeated", equalTo(false));
+                .body("state", equalTo("final"), "earnState", equalTo("final"), "repeated", equalTo(false))
+                .extract();
+        assertThat(as(ADMIN).get("/transfers/" + sold.path("transferId")).<String>path("traceId"))
+                .isNotNull()
+                .isEqualTo(sold.header("Trace-Id"));
         post(till, "/sales", sale).header("Idempotency-Replayed", "true").body("repeated", equalTo(true));
         refused(post(till, "/sales/4712/refunds", "{'quantity':'1'}"), 400, "malformed-request");
         post(till, "/sales/4712/refunds", "{'quantity':null}").statusCode(400).body("outcome", equalTo("unpaid"));

@@ -19,6 +19,8 @@ import dev.rensa.wallet.payment.PreparedTransfer;
 import dev.rensa.wallet.payment.TransferSubmitter;
 import dev.rensa.wallet.transfer.Acceptance;
 import dev.rensa.wallet.transfer.Companion;
+import dev.rensa.service.trace.TraceIds;
+import dev.rensa.wallet.transfer.RequestNote;
 import dev.rensa.wallet.transfer.TransferRequest;
 import dev.rensa.wallet.transfer.Transition;
 import jakarta.inject.Singleton;
@@ -57,7 +59,7 @@ public final class AssetOrders {
      */
     public Acceptance order(
             Account from, List<AssetOperation> operations, String memo, String idempotencyKey, String actor) {
-        return submitter.accept(prepare(from, operations, memo, idempotencyKey, actor));
+        return submitter.accept(traced(prepare(from, operations, memo, idempotencyKey, actor)));
     }
 
     /** Accepts operations, and commits the companion's rows together with the transfer. */
@@ -73,7 +75,13 @@ public final class AssetOrders {
 
     /** Accepts a prepared order, and commits the companion's rows together with the transfer. */
     public Acceptance order(PreparedTransfer prepared, Companion companion) {
-        return submitter.accept(new PreparedTransfer(prepared.request().with(companion), prepared.sender()));
+        return submitter.accept(traced(new PreparedTransfer(prepared.request().with(companion), prepared.sender())));
+    }
+
+    /** An order that a request causes has its trace. One of a background job has none. */
+    private static PreparedTransfer traced(PreparedTransfer prepared) {
+        String trace = TraceIds.current();
+        return trace == null ? prepared : prepared.noted(RequestNote.NONE.tracedBy(trace));
     }
 
     /**
