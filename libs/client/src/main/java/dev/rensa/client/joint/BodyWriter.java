@@ -1,77 +1,79 @@
 package dev.rensa.client.joint;
 
-import dev.rensa.client.error.JointException;
+import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
-import java.time.LocalDate;
 import java.util.HexFormat;
 
-/** Writes canonical bytes (docs/internals/protocol.md, 1), as hexadecimal digits. */
+/** Writes canonical bytes (docs/internals/protocol.md, 1). */
 final class BodyWriter {
 
-    /** The last day of a lot that does not expire. */
-    static final String NEVER = "never";
-
-    private static final HexFormat HEX = HexFormat.of();
     private static final int MAX_MEMO_BYTES = 256;
 
-    private final JointAccount account;
-    private final StringBuilder digits = new StringBuilder();
+    private final ByteArrayOutputStream out = new ByteArrayOutputStream();
 
-    BodyWriter(JointAccount account) {
-        this.account = account;
-    }
-
-    BodyWriter bytes(String hex) {
-        digits.append(hex);
+    BodyWriter bytes(byte[] bytes) {
+        out.writeBytes(bytes);
         return this;
     }
 
     BodyWriter u8(int value) {
-        return bytes(HEX.toHexDigits((byte) value));
+        return number(value, Byte.BYTES);
     }
 
     BodyWriter u16(int value) {
-        return bytes(HEX.toHexDigits((short) value));
+        return number(value, Short.BYTES);
     }
 
     BodyWriter u64(long value) {
-        return bytes(HEX.toHexDigits(value));
+        return number(value, Long.BYTES);
     }
 
-    BodyWriter sized(String hex) {
-        return u16(hex.length() / 2).bytes(hex);
+    BodyWriter day(Day day) {
+        return number(day.number(), Integer.BYTES);
     }
 
-    BodyWriter text(String text) {
-        return sized(HEX.formatHex(text.getBytes(StandardCharsets.UTF_8)));
+    BodyWriter id(Id id) {
+        return bytes(id.toBytes());
+    }
+
+    BodyWriter party(Party party) {
+        return id(party.key());
+    }
+
+    BodyWriter sized(BodyWriter part) {
+        return u16(part.length()).bytes(part.out.toByteArray());
     }
 
     BodyWriter memo(String memo) {
-        if (memo.getBytes(StandardCharsets.UTF_8).length > MAX_MEMO_BYTES) {
-            throw new IllegalArgumentException("a memo has at most " + MAX_MEMO_BYTES + " bytes of UTF-8");
+        return text(memo, "a memo", MAX_MEMO_BYTES);
+    }
+
+    /** @param subject names the text in a refusal */
+    BodyWriter text(String text, String subject, int maxBytes) {
+        // Java would write half of a surrogate pair as a question mark.
+        if (!StandardCharsets.UTF_8.newEncoder().canEncode(text)) {
+            throw new IllegalArgumentException(subject + " must be valid Unicode text");
         }
-        return text(memo);
-    }
-
-    BodyWriter day(String day) {
-        return bytes(HEX.toHexDigits(
-                day.equals(NEVER)
-                        ? Integer.MAX_VALUE
-                        : (int) Math.min(LocalDate.parse(day).toEpochDay(), Integer.MAX_VALUE - 1)));
-    }
-
-    BodyWriter address(String address) {
-        try {
-            return bytes(account.network().account(address));
-        } catch (IllegalArgumentException e) {
-            throw new JointException(
-                    "invalid-address",
-                    "'" + address + "' is no address of this network. Names of wallets and contacts do not work here.");
+        byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
+        if (bytes.length > maxBytes) {
+            throw new IllegalArgumentException(subject + " has at most " + maxBytes + " bytes of UTF-8");
         }
+        return u16(bytes.length).bytes(bytes);
     }
 
-    @Override
-    public String toString() {
-        return digits.toString();
+    private BodyWriter number(long value, int width) {
+        for (int shift = (width - 1) * Byte.SIZE; shift >= 0; shift -= Byte.SIZE) {
+            out.write((int) (value >>> shift));
+        }
+        return this;
+    }
+
+    int length() {
+        return out.size();
+    }
+
+    /** The form in the file of a proposal. */
+    String toHex() {
+        return HexFormat.of().formatHex(out.toByteArray());
     }
 }

@@ -15,8 +15,8 @@ public final class JointAccount {
     /** The first protocol version with joint accounts. */
     static final int RULES = 4;
 
-    /** A payment of coins without its memo and policy: the body, and the bits of the signers. */
-    private static final int PAYMENT_BYTES = 105;
+    /** The body of a payment of coins without a memo. */
+    private static final int PAYMENT_BYTES = 103;
 
     private static final int SIGNATURE_BYTES = 64;
 
@@ -49,12 +49,18 @@ public final class JointAccount {
             throw new JointException("no-quorum", "This network mines, so it never has joint accounts.");
         }
         requireRules(rules);
-        int bytes = PAYMENT_BYTES + policy.bytes().length() / 2 + policy.required() * SIGNATURE_BYTES;
-        if (bytes > genesis.number("maxBlockBytes")) {
+        JointAccount account = new JointAccount(genesis, policy);
+        if (!account.fitsIntoBlock(PAYMENT_BYTES)) {
             throw new JointException(
                     "invalid-policy", "A payment with so many signers does not fit into a block of this network.");
         }
-        return new JointAccount(genesis, policy);
+        return account;
+    }
+
+    /** A transaction has its body, the policy, the bits of the signers, and their signatures. */
+    boolean fitsIntoBlock(int bodyBytes) {
+        int bytes = bodyBytes + policy.bytes().length() / 2 + Short.BYTES + policy.required() * SIGNATURE_BYTES;
+        return bytes <= genesis.number("maxBlockBytes");
     }
 
     static void requireRules(long rules) {

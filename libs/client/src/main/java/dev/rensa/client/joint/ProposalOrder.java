@@ -8,6 +8,7 @@ import dev.rensa.client.http.HttpCall;
 import dev.rensa.client.json.JsonObject;
 import dev.rensa.client.request.NewHold;
 import dev.rensa.client.request.Operation;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -60,13 +61,13 @@ public final class ProposalOrder {
                     "amount and fee together may be at most " + Coins.ofMon(Long.MAX_VALUE) + " coins");
         }
         BodyWriter body = begin(COINS_VERSION, state)
-                .address(recipient)
+                .party(Party.parse(recipient, account.network()))
                 .u64(amount.mon())
                 .u64(paid.mon())
                 .u64(NO_DEADLINE)
                 .memo(memo);
         requireCoins(state, amount.plus(paid));
-        return new Proposal(account, body.toString(), List.of(), Map.of());
+        return proposal(body, List.of());
     }
 
     /**
@@ -78,9 +79,10 @@ public final class ProposalOrder {
             throw new IllegalArgumentException("a proposal needs an operation");
         }
         JsonObject state = state();
-        OperationWriter written = new OperationWriter(node, account, isNext(state));
-        List.of(operations).forEach(operation -> written.add(operation.json()));
-        return ofOperations(state, written, feeOf(minimumFee().plus(written.definitionFees())));
+        List<Step> steps = OperationPlanner.plan(ledger(state), List.of(operations));
+        // R-A4: each definition costs one coin.
+        Coins definitions = Coins.of(steps.stream().filter(Step.Define.class::isInstance).count());
+        return ofSteps(state, steps, feeOf(minimumFee().plus(definitions)));
     }
 
     /**
@@ -89,42 +91,37 @@ public final class ProposalOrder {
      */
     public Proposal hold(NewHold hold, String memo) {
         JsonObject state = state();
-        return ofHold(state, writer -> writer.place(hold.json(), memo, nonceIn(state)));
+        return ofHold(state, planner -> planner.place(hold, memo, nonceIn(state)));
     }
 
     /** Proposes to take coins from a hold without a price. It must be submitted before the hold's deadline. */
     public Proposal take(String holdId, Coins coins) {
-        return ofHold(state(), writer -> writer.take(holdId, JsonObject.EMPTY.with("amount", coins.mon())));
+        return ofHold(state(), planner -> planner.take(holdId, coins));
     }
 
     /** The same for an asset. */
     public Proposal take(String holdId, Quantity quantity) {
-        JsonObject part = JsonObject.EMPTY
-                .with("asset", quantity.asset())
-                .with("quantity", quantity.value().toPlainString());
-        return ofHold(state(), writer -> writer.take(holdId, part));
+        return ofHold(state(), planner -> planner.take(holdId, quantity));
     }
 
     /** Proposes to take all of a hold, and to pay its price if it has one. */
     public Proposal accept(String holdId) {
-        return ofHold(state(), writer -> writer.accept(holdId));
+        return ofHold(state(), planner -> planner.accept(holdId));
     }
 
     /** Proposes to return a hold to its payer. The payee may at any time, and any account after the deadline. */
     public Proposal release(String holdId) {
-        return ofHold(state(), writer -> writer.release(holdId));
+        return ofHold(state(), planner -> planner.release(holdId));
     }
 
-    /** The step writes the operation, and returns the coins that it spends. */
-    private Proposal ofHold(JsonObject state, Function<HoldWriter, Coins> step) {
-        OperationWriter written = new OperationWriter(node, account, isNext(state));
-        Coins spent = step.apply(new HoldWriter(node, account, written));
+    private Proposal ofHold(JsonObject state, Function<HoldPlanner, HoldPlanner.Plan> planning) {
+        HoldPlanner.Plan plan = planning.apply(new HoldPlanner(ledger(state)));
         Coins paid = feeOf(minimumFee());
         // The payer of an offer chooses its price, which may have no sum with the fee.
         requireCoins(
                 state,
-                Coins.ofMon(Math.min(spent.mon(), Long.MAX_VALUE - paid.mon())).plus(paid));
-        return ofOperations(state, written, paid);
+                Coins.ofMon(Math.min(plan.spent().mon(), Long.MAX_VALUE - paid.mon())).plus(paid));
+        return ofSteps(state, List.of(plan.step()), paid);
     }
 
     /** Proposes a transaction that only uses the nonce of another proposal. It needs as many signers as a payment. */
@@ -153,17 +150,43 @@ public final class ProposalOrder {
                     "That proposal has a high fee, and may wait at a node. To replace it there, name a fee of "
                             + Coins.ofMon(replacing) + ". If nobody has submitted it, name the minimum fee.");
         }
-        return order.ofOperations(
+        return order.ofSteps(
                 state,
-                new OperationWriter(node, account, false),
+                List.of(),
                 fee == null && mayWait ? Coins.ofMon(replacing) : feeOf(minimumFee()));
     }
 
-    private Proposal ofOperations(JsonObject state, OperationWriter operations, Coins paid) {
-        BodyWriter body =
-                begin(ASSETS_VERSION, state).u64(paid.mon()).u64(NO_DEADLINE).sized(operations.bytes());
+    private Proposal ofSteps(JsonObject state, List<Step> steps, Coins paid) {
+        BodyWriter operations = new BodyWriter();
+        steps.forEach(step -> step.write(operations));
+        BodyWriter body = begin(ASSETS_VERSION, state).u64(paid.mon()).u64(NO_DEADLINE).sized(operations);
         requireCoins(state, paid);
-        return new Proposal(account, body.toString(), operations.definitions(), Map.of());
+        requireKnown(state);
+        return proposal(body, steps.stream().flatMap(step -> step.assets().stream()).distinct().toList());
+    }
+
+    private Proposal proposal(BodyWriter body, List<Definition> assets) {
+        if (!account.fitsIntoBlock(body.length())) {
+            throw new JointException(
+                    "size-limit", "This proposal does not fit into a block. Use fewer operations or shorter memos.");
+        }
+        List<String> definitions = assets.stream().map(asset -> asset.write(new BodyWriter()).toHex()).toList();
+        return new Proposal(account, body.toHex(), definitions, Map.of());
+    }
+
+    private LedgerView ledger(JsonObject state) {
+        return new LedgerView(node, account, isNext(state));
+    }
+
+    /** R-A3: where fees are 0, the ledger refuses the operations of an account that has never had anything. */
+    private void requireKnown(JsonObject state) {
+        if (isNext(state)
+                && state.number("balance") == 0
+                && state.number("nextNonce") == 0
+                && !node.apply(HttpCall.get("accounts", account.address(), "lots").query("limit", 1)).flag("known")) {
+            throw new JointException(
+                    "unknown-sender", "This account has never received coins or assets, so it cannot send yet.");
+        }
     }
 
     private JsonObject state() {
@@ -178,10 +201,10 @@ public final class ProposalOrder {
     }
 
     private BodyWriter begin(int version, JsonObject state) {
-        return new BodyWriter(account)
+        return new BodyWriter()
                 .u8(version)
-                .bytes(account.networkHash().substring(0, NETWORK_ID_DIGITS))
-                .address(account.address())
+                .bytes(HexFormat.of().parseHex(account.networkHash(), 0, NETWORK_ID_DIGITS))
+                .party(Party.parse(account.address(), account.network()))
                 .u64(nonceIn(state));
     }
 

@@ -316,7 +316,7 @@ class ProposalTest {
                 .id();
         treasury.on("GET /assets/PT", """
             {'id':'%s','issuer':'%s','definition':{'creator':'%2$s','symbol':'PT','name':'Points','decimals':0,
-            'utcOffsetMinutes':0,'transferable':%b}}""".formatted(id.toHex(), payee, isTransferable));
+            'utcOffsetMinutes':0,'transferable':%b},'totals':{'issued':607,'outstanding':600}}""".formatted(id.toHex(), payee, isTransferable));
         treasury.on("GET /accounts/" + account.address() + "/lots", """
             {'lots':[{'lastDay':'2020-01-01','amount':7,'expired':true},{'lastDay':'2030-03-31','amount':100},
             {'amount':500}]}""");

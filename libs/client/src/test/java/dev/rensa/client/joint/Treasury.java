@@ -34,7 +34,7 @@ final class Treasury {
     final JointLedger ledger = JointLedger.over(this::answer);
 
     Treasury() {
-        on("GET /status", "{'networkHash':'" + network + "','ledger':{'rules':4}}");
+        on("GET /status", "{'networkHash':'" + network + "','ledger':{'rules':4,'timeMillis':1767225600000}}");
         on("GET /genesis", genesis);
         nextNonce(0);
     }
@@ -63,7 +63,7 @@ final class Treasury {
     JsonObject answer(HttpCall call) {
         String answer = answers.get(call.toString());
         if (answer == null) {
-            throw new RefusalException(404, "not-found", call.toString(), -1);
+            throw new RefusalException(404, call.target().contains("assets/") ? "unknown-asset" : "not-found", call.toString(), -1);
         }
         return JsonObject.parse(answer);
     }
