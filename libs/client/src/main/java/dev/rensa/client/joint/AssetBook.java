@@ -20,7 +20,8 @@ final class AssetBook {
      *
      * @param issued less what was revoked
      */
-    record State(Definition definition, Party issuer, @Nullable Party guardian, long issued, long outstanding) {}
+    record State(
+            Definition definition, Party issuer, @Nullable Party guardian, long issued, long outstanding) {}
 
     private final Definition definition;
     private final Day today;
@@ -157,7 +158,8 @@ final class AssetBook {
         if (guardian == null) {
             requireIssuer(sender);
         } else {
-            requireNow(sender.equals(guardian), "not-guardian", "This account is not the guardian of " + symbol() + ".");
+            requireNow(
+                    sender.equals(guardian), "not-guardian", "This account is not the guardian of " + symbol() + ".");
         }
         guardian = successor.key().equals(Id.ZERO) ? null : successor;
     }

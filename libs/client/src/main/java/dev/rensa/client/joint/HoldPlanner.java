@@ -84,7 +84,9 @@ final class HoldPlanner {
         HoldTerms terms = ledger.hold(id);
         if (!terms.payee().equals(sender)
                 && !isLate(terms)
-                && book(terms.held()).filter(it -> it.letsRelease(sender, terms.payer())).isEmpty()) {
+                && book(terms.held())
+                        .filter(it -> it.letsRelease(sender, terms.payer()))
+                        .isEmpty()) {
             throw new JointException("hold-not-late", "Until its deadline, only the payee can release this hold.");
         }
         return new Plan(new Step.OnHold(Kind.RELEASE, terms, 0), Coins.ZERO);
@@ -100,7 +102,8 @@ final class HoldPlanner {
                 ? Math.max(0, Math.min(request.number("seconds"), MAX_AHEAD_MILLIS)) * 1000
                 : Math.max(0, request.number("deadlineMillis")) - now;
         if (ahead <= 0) {
-            throw new JointException("deadline-passed", "The deadline must be after " + Instant.ofEpochMilli(now) + ".");
+            throw new JointException(
+                    "deadline-passed", "The deadline must be after " + Instant.ofEpochMilli(now) + ".");
         }
         if (ahead > MAX_AHEAD_MILLIS) {
             throw new JointException("deadline-too-far", "The deadline may be at most 31 days ahead.");
@@ -158,7 +161,8 @@ final class HoldPlanner {
 
     /** Empty for coins. */
     private Optional<AssetBook> book(Leg leg) {
-        return Optional.ofNullable(leg.asset()).map(asset -> ledger.asset(asset.id().toString()));
+        return Optional.ofNullable(leg.asset())
+                .map(asset -> ledger.asset(asset.id().toString()));
     }
 
     /** R-O5. */

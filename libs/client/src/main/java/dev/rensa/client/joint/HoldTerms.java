@@ -38,7 +38,9 @@ record HoldTerms(Party payer, Party payee, Leg held, Leg price, long deadlineMil
 
     /** The assets of both legs, the held one first. */
     List<Definition> assets() {
-        return Stream.of(held, price).flatMap(leg -> Stream.ofNullable(leg.asset())).toList();
+        return Stream.of(held, price)
+                .flatMap(leg -> Stream.ofNullable(leg.asset()))
+                .toList();
     }
 
     BodyWriter write(BodyWriter out) {

@@ -123,7 +123,9 @@ final class OperationPlanner {
             case REVOKE -> {
                 book.requireIssuer(sender);
                 book.requireControllable();
-                spend(request, request.holder(), List.of(request.holder())).values().forEach(book::destroy);
+                spend(request, request.holder(), List.of(request.holder()))
+                        .values()
+                        .forEach(book::destroy);
             }
             case ADMIT -> {
                 book.requireIssuer(sender);
@@ -177,8 +179,8 @@ final class OperationPlanner {
     }
 
     private void move(Request request, List<Party> parties, Day lastDay, long units) {
-        steps.add(
-                new Step.Movement(request.kind(), request.book().definition(), parties, lastDay, units, request.memo()));
+        steps.add(new Step.Movement(
+                request.kind(), request.book().definition(), parties, lastDay, units, request.memo()));
     }
 
     private void decide(Request request, Party party) {

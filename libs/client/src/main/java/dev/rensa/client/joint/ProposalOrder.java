@@ -81,7 +81,8 @@ public final class ProposalOrder {
         JsonObject state = state();
         List<Step> steps = OperationPlanner.plan(ledger(state), List.of(operations));
         // R-A4: each definition costs one coin.
-        Coins definitions = Coins.of(steps.stream().filter(Step.Define.class::isInstance).count());
+        Coins definitions =
+                Coins.of(steps.stream().filter(Step.Define.class::isInstance).count());
         return ofSteps(state, steps, feeOf(minimumFee().plus(definitions)));
     }
 
@@ -120,7 +121,8 @@ public final class ProposalOrder {
         // The payer of an offer chooses its price, which may have no sum with the fee.
         requireCoins(
                 state,
-                Coins.ofMon(Math.min(plan.spent().mon(), Long.MAX_VALUE - paid.mon())).plus(paid));
+                Coins.ofMon(Math.min(plan.spent().mon(), Long.MAX_VALUE - paid.mon()))
+                        .plus(paid));
         return ofSteps(state, List.of(plan.step()), paid);
     }
 
@@ -150,19 +152,22 @@ public final class ProposalOrder {
                     "That proposal has a high fee, and may wait at a node. To replace it there, name a fee of "
                             + Coins.ofMon(replacing) + ". If nobody has submitted it, name the minimum fee.");
         }
-        return order.ofSteps(
-                state,
-                List.of(),
-                fee == null && mayWait ? Coins.ofMon(replacing) : feeOf(minimumFee()));
+        return order.ofSteps(state, List.of(), fee == null && mayWait ? Coins.ofMon(replacing) : feeOf(minimumFee()));
     }
 
     private Proposal ofSteps(JsonObject state, List<Step> steps, Coins paid) {
         BodyWriter operations = new BodyWriter();
         steps.forEach(step -> step.write(operations));
-        BodyWriter body = begin(ASSETS_VERSION, state).u64(paid.mon()).u64(NO_DEADLINE).sized(operations);
+        BodyWriter body =
+                begin(ASSETS_VERSION, state).u64(paid.mon()).u64(NO_DEADLINE).sized(operations);
         requireCoins(state, paid);
         requireKnown(state);
-        return proposal(body, steps.stream().flatMap(step -> step.assets().stream()).distinct().toList());
+        return proposal(
+                body,
+                steps.stream()
+                        .flatMap(step -> step.assets().stream())
+                        .distinct()
+                        .toList());
     }
 
     private Proposal proposal(BodyWriter body, List<Definition> assets) {
@@ -170,7 +175,9 @@ public final class ProposalOrder {
             throw new JointException(
                     "size-limit", "This proposal does not fit into a block. Use fewer operations or shorter memos.");
         }
-        List<String> definitions = assets.stream().map(asset -> asset.write(new BodyWriter()).toHex()).toList();
+        List<String> definitions = assets.stream()
+                .map(asset -> asset.write(new BodyWriter()).toHex())
+                .toList();
         return new Proposal(account, body.toHex(), definitions, Map.of());
     }
 
@@ -183,7 +190,9 @@ public final class ProposalOrder {
         if (isNext(state)
                 && state.number("balance") == 0
                 && state.number("nextNonce") == 0
-                && !node.apply(HttpCall.get("accounts", account.address(), "lots").query("limit", 1)).flag("known")) {
+                && !node.apply(HttpCall.get("accounts", account.address(), "lots")
+                                .query("limit", 1))
+                        .flag("known")) {
             throw new JointException(
                     "unknown-sender", "This account has never received coins or assets, so it cannot send yet.");
         }

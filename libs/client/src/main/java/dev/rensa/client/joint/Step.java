@@ -33,10 +33,13 @@ sealed interface Step {
         /** Takes the name in a request, such as {@code hand-over}. */
         static Kind parse(String code) {
             return Arrays.stream(values())
-                    .filter(kind -> kind.name().toLowerCase(Locale.ROOT).replace('_', '-').equals(code))
+                    .filter(kind -> kind.name()
+                            .toLowerCase(Locale.ROOT)
+                            .replace('_', '-')
+                            .equals(code))
                     .findFirst()
-                    .orElseThrow(() ->
-                            new IllegalArgumentException("a joint account cannot propose the operation " + code));
+                    .orElseThrow(
+                            () -> new IllegalArgumentException("a joint account cannot propose the operation " + code));
         }
     }
 

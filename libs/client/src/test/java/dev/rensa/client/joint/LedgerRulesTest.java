@@ -68,7 +68,8 @@ class LedgerRulesTest {
         Treasury treasury = new Treasury();
         String payee = treasury.account.address();
         Proposal largest = Treasury.signed(treasury.propose().pay(Coins.of(1), payee, "ab"), 0, 1);
-        int size = Transaction.decode(HexFormat.of().parseHex(largest.transaction())).size();
+        int size = Transaction.decode(HexFormat.of().parseHex(largest.transaction()))
+                .size();
         JointAccount account = JointAccount.create(
                 treasury.account.genesis().with("maxBlockBytes", size).toJson(), Treasury.POLICY);
         ProposalOrder order = new ProposalOrder(treasury::answer, account, null, null);
@@ -95,9 +96,10 @@ class LedgerRulesTest {
         private final Genesis genesis = GenesisDocument.parse(document);
         private final BlockHash network = genesis.networkHash();
         private final JointAccount account = JointAccount.create(document, Treasury.POLICY);
-        private final PublicKey own = Address.parse(account.address(), genesis.addressPrefix()).key();
-        private final List<PublicKey> accounts =
-                List.of(own, own, Treasury.KEYS.get(0).publicKey(), Treasury.KEYS.get(1).publicKey());
+        private final PublicKey own =
+                Address.parse(account.address(), genesis.addressPrefix()).key();
+        private final List<PublicKey> accounts = List.of(
+                own, own, Treasury.KEYS.get(0).publicKey(), Treasury.KEYS.get(1).publicKey());
         private final RealLedger ledger = new RealLedger(genesis);
         private final RandomWishes wishes = new RandomWishes(random, ledger, accounts);
         private final ProposalOrder order = JointLedger.over(ledger::answer).propose(account);
@@ -105,7 +107,8 @@ class LedgerRulesTest {
         void play() {
             for (PublicKey key : accounts) {
                 long coins = key.equals(own) && random.nextInt(3) == 0 ? 0 : 2;
-                ledger.put(new AccountState(key, Amount.ofMon(coins * Amount.ofCoins(1).mon() + coins * 100), 0));
+                ledger.put(new AccountState(
+                        key, Amount.ofMon(coins * Amount.ofCoins(1).mon() + coins * 100), 0));
             }
             for (int i = 0; i < WISHES; i++) {
                 ledger.timeMillis += random.nextLong(Duration.ofHours(2).toMillis());
@@ -140,23 +143,36 @@ class LedgerRulesTest {
             String story = "seed %d: %s gives %s, and the ledger says %s".formatted(seed, wish.text(), answer, refusal);
             assertThat(proposal.isPresent()).as(story).isEqualTo(refusal.isEmpty());
             if (proposal.isPresent()) {
-                assertThat(proposal.get().digest()).as(story).isEqualTo(body.orElseThrow().jointDigest(network));
-                body.orElseThrow().operations().forEach(it -> reached.add(it.kind().code()));
+                assertThat(proposal.get().digest())
+                        .as(story)
+                        .isEqualTo(body.orElseThrow().jointDigest(network));
+                body.orElseThrow()
+                        .operations()
+                        .forEach(it -> reached.add(it.kind().code()));
             }
         }
 
         private boolean hasRevoked(AssetBody body) {
-            return body.operations().stream().anyMatch(it -> ledger.reversed(it.asset()).revoked() > 0);
+            return body.operations().stream()
+                    .anyMatch(it -> ledger.reversed(it.asset()).revoked() > 0);
         }
 
         /** Empty if the protocol cannot write the wish, or cannot read it back. */
         private Optional<AssetBody> body(PublicKey sender, Wish wish) {
             try {
                 List<AssetOperation> operations = wish.operations().get();
-                long definitions = operations.stream().filter(AssetOperation.Define.class::isInstance).count();
-                AssetBody body = AssetBody.of(Genesis.networkId(network), sender, ledger.account(sender).nextNonce(), operations)
-                        .withFee(Amount.ofMon(genesis.minimumFee().mon() + definitions * OperationRules.DEFINITION_FEE.mon()));
-                assertThat(Transaction.decode(body.withSignature(UNCHECKED).toBytes())).isInstanceOf(AssetTransaction.class);
+                long definitions = operations.stream()
+                        .filter(AssetOperation.Define.class::isInstance)
+                        .count();
+                AssetBody body = AssetBody.of(
+                                Genesis.networkId(network),
+                                sender,
+                                ledger.account(sender).nextNonce(),
+                                operations)
+                        .withFee(Amount.ofMon(
+                                genesis.minimumFee().mon() + definitions * OperationRules.DEFINITION_FEE.mon()));
+                assertThat(Transaction.decode(body.withSignature(UNCHECKED).toBytes()))
+                        .isInstanceOf(AssetTransaction.class);
                 return Optional.of(body);
             } catch (MalformedException e) {
                 return Optional.empty();

@@ -91,7 +91,8 @@ final class RandomWishes {
             try {
                 List<AssetOperation> operations = part.operations().get();
                 isRight = operations.stream()
-                        .allMatch(it -> OperationRules.apply(it, sender, ledger.context(), state).isEmpty());
+                        .allMatch(it -> OperationRules.apply(it, sender, ledger.context(), state)
+                                .isEmpty());
                 result = () -> operations;
             } catch (MalformedException e) {
                 isRight = false;
@@ -161,16 +162,37 @@ final class RandomWishes {
         String to = address(other);
         return switch (random.nextInt(14)) {
             case 0, 1 ->
-                spend(Operation.transfer(quantity, to), asset, sender, units, (day, part) -> new AssetOperation.Send(id, other, day, part, memo));
+                spend(
+                        Operation.transfer(quantity, to),
+                        asset,
+                        sender,
+                        units,
+                        (day, part) -> new AssetOperation.Send(id, other, day, part, memo));
             case 2 ->
-                spend(Operation.redeem(quantity, to), asset, sender, units, (day, part) -> new AssetOperation.Redeem(id, other, day, part, memo));
+                spend(
+                        Operation.redeem(quantity, to),
+                        asset,
+                        sender,
+                        units,
+                        (day, part) -> new AssetOperation.Redeem(id, other, day, part, memo));
             case 3 ->
-                spend(Operation.reclaim(quantity, from, to), asset, holder, units, (day, part) -> new AssetOperation.Reclaim(id, holder, other, day, part, memo));
+                spend(
+                        Operation.reclaim(quantity, from, to),
+                        asset,
+                        holder,
+                        units,
+                        (day, part) -> new AssetOperation.Reclaim(id, holder, other, day, part, memo));
             case 4 -> {
-                long all = validDays(asset, ledger.timeMillis).stream().mapToLong(day -> lot(holder, asset, day)).sum();
+                long all = validDays(asset, ledger.timeMillis).stream()
+                        .mapToLong(day -> lot(holder, asset, day))
+                        .sum();
                 yield new Part(
                         Operation.reclaimAll(name, from, to),
-                        () -> firstLots(asset, holder, all, (day, part) -> new AssetOperation.Reclaim(id, holder, other, day, part, memo)));
+                        () -> firstLots(
+                                asset,
+                                holder,
+                                all,
+                                (day, part) -> new AssetOperation.Reclaim(id, holder, other, day, part, memo)));
             }
             case 5 -> {
                 Day day = dayOfLot(holder, asset);
@@ -178,9 +200,16 @@ final class RandomWishes {
                         inLot(Operation.revokeForever(quantity, from), day),
                         new AssetOperation.Revoke(id, holder, TransactionId.ZERO, day, units, memo));
             }
-            case 6 -> one(Operation.admit(name, from), new AssetOperation.SetStanding(OperationKind.ADMIT, id, holder, memo));
-            case 7 -> one(Operation.freeze(name, from), new AssetOperation.SetStanding(OperationKind.FREEZE, id, holder, memo));
-            case 8 -> one(Operation.unfreeze(name, from), new AssetOperation.SetStanding(OperationKind.UNFREEZE, id, holder, memo));
+            case 6 ->
+                one(Operation.admit(name, from), new AssetOperation.SetStanding(OperationKind.ADMIT, id, holder, memo));
+            case 7 ->
+                one(
+                        Operation.freeze(name, from),
+                        new AssetOperation.SetStanding(OperationKind.FREEZE, id, holder, memo));
+            case 8 ->
+                one(
+                        Operation.unfreeze(name, from),
+                        new AssetOperation.SetStanding(OperationKind.UNFREEZE, id, holder, memo));
             case 9 -> one(Operation.handOver(name, to), new AssetOperation.HandOver(id, other, memo));
             case 10 -> {
                 PublicKey guardian = random.nextInt(4) == 0 ? PublicKey.ZERO : other;
@@ -188,7 +217,9 @@ final class RandomWishes {
             }
             default -> {
                 Day day = day(asset);
-                yield one(inLot(Operation.issue(quantity, to), day), new AssetOperation.Issue(id, other, day, units, memo));
+                yield one(
+                        inLot(Operation.issue(quantity, to), day),
+                        new AssetOperation.Issue(id, other, day, units, memo));
             }
         };
     }
@@ -233,7 +264,9 @@ final class RandomWishes {
     private Wish place() {
         PublicKey payee = any(accounts);
         long deadline = ledger.timeMillis
-                + (rarely() ? any(List.of(-1L, HoldTerms.MAX_AHEAD_MILLIS, HoldTerms.MAX_AHEAD_MILLIS + 1)) : Duration.ofHours(1 + random.nextInt(72)).toMillis());
+                + (rarely()
+                        ? any(List.of(-1L, HoldTerms.MAX_AHEAD_MILLIS, HoldTerms.MAX_AHEAD_MILLIS + 1))
+                        : Duration.ofHours(1L + random.nextInt(72)).toMillis());
         String memo = rarely() ? "x".repeat(64 + random.nextInt(2)) : "room";
         Optional<AssetDefinition> held = assetOrCoins();
         Optional<AssetDefinition> asked = assetOrCoins();
@@ -251,7 +284,7 @@ final class RandomWishes {
         }
         Leg price = Leg.NONE;
         if (!asked.equals(held) && random.nextBoolean()) {
-            long cost = 1 + random.nextInt(10);
+            long cost = 1L + random.nextInt(10);
             if (asked.isEmpty()) {
                 price = Leg.ofCoins(cost);
                 hold = hold.price(Coins.ofMon(cost));
@@ -262,10 +295,12 @@ final class RandomWishes {
                 hold = date.isPresent() ? hold.price(quantity, date.get()) : hold.priceForever(quantity);
             }
         }
-        return place(hold, memo, payee, held.map(AssetDefinition::id).orElse(AssetId.ZERO), heldDay, units, price, deadline);
+        return place(
+                hold, memo, payee, held.map(AssetDefinition::id).orElse(AssetId.ZERO), heldDay, units, price, deadline);
     }
 
-    private Wish place(NewHold hold, String memo, PublicKey payee, AssetId asset, Day day, long units, Leg price, long deadline) {
+    private Wish place(
+            NewHold hold, String memo, PublicKey payee, AssetId asset, Day day, long units, Leg price, long deadline) {
         long salt = ledger.account(sender).nextNonce();
         return new Wish(
                 hold.json() + " " + memo,
@@ -279,7 +314,8 @@ final class RandomWishes {
         String id = terms.id().toHex();
         int choice = random.nextInt(3);
         if (choice == 0) {
-            return new Wish("release " + terms, order -> order.release(id), () -> List.of(new HoldOperation.Release(terms)));
+            return new Wish(
+                    "release " + terms, order -> order.release(id), () -> List.of(new HoldOperation.Release(terms)));
         }
         if (choice == 1 || terms.hasPrice()) {
             return new Wish(
@@ -296,7 +332,9 @@ final class RandomWishes {
     }
 
     private Optional<AssetDefinition> assetOrCoins() {
-        return random.nextInt(4) == 0 ? Optional.empty() : state.asset(any(SYMBOLS)).map(AssetState::definition);
+        return random.nextInt(4) == 0
+                ? Optional.empty()
+                : state.asset(any(SYMBOLS)).map(AssetState::definition);
     }
 
     private static Quantity quantity(long units, AssetDefinition asset) {
@@ -304,19 +342,22 @@ final class RandomWishes {
     }
 
     private long units() {
-        return rarely() ? any(List.of(0L, Long.MAX_VALUE)) : 1 + random.nextInt(random.nextBoolean() ? 5 : 30);
+        return rarely() ? any(List.of(0L, Long.MAX_VALUE)) : 1L + random.nextInt(random.nextBoolean() ? 5 : 30);
     }
 
     private Day day(AssetDefinition asset) {
         int ahead = rarely() ? Day.MAX_AHEAD + random.nextInt(2) : random.nextInt(7) - 1;
-        Day day = random.nextInt(4) == 0 ? Day.NEVER : new Day(asset.dayAt(ledger.timeMillis).number() + ahead);
+        Day day = random.nextInt(4) == 0
+                ? Day.NEVER
+                : new Day(asset.dayAt(ledger.timeMillis).number() + ahead);
         days.add(day);
         return day;
     }
 
     /** Mostly the day of a lot that exists, which may have expired. */
     private Day dayOfLot(PublicKey holder, AssetDefinition asset) {
-        List<Day> held = days.stream().filter(day -> lot(holder, asset, day) > 0).toList();
+        List<Day> held =
+                days.stream().filter(day -> lot(holder, asset, day) > 0).toList();
         return held.isEmpty() || rarely() ? day(asset) : any(held);
     }
 

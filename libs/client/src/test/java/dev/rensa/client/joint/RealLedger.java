@@ -105,7 +105,7 @@ final class RealLedger implements StateReader {
     }
 
     private static Map<String, String> query(URI target) {
-        return Arrays.stream(target.getQuery().split("&"))
+        return Arrays.stream(target.getQuery().split("&", -1))
                 .map(pair -> pair.split("=", 2))
                 .collect(Collectors.toMap(pair -> pair[0], pair -> pair[1]));
     }
@@ -129,7 +129,9 @@ final class RealLedger implements StateReader {
                 .with("id", asset.id().toHex())
                 .with("issuer", address(asset.issuer()))
                 .with("guardian", guardian(asset.id()).map(this::address).orElse(null))
-                .with("totals", JsonObject.EMPTY.with("issued", totals.issued()).with("outstanding", totals.outstanding()))
+                .with(
+                        "totals",
+                        JsonObject.EMPTY.with("issued", totals.issued()).with("outstanding", totals.outstanding()))
                 .with(
                         "definition",
                         JsonObject.EMPTY
@@ -157,7 +159,11 @@ final class RealLedger implements StateReader {
                 .map(lot -> JsonObject.EMPTY
                         .with("lastDay", lot.stateKey().lastDay().toText())
                         .with("amount", lot.amount())
-                        .with("expired", lot.stateKey().lastDay().isBefore(asset.definition().dayAt(timeMillis))))
+                        .with(
+                                "expired",
+                                lot.stateKey()
+                                        .lastDay()
+                                        .isBefore(asset.definition().dayAt(timeMillis))))
                 .toList();
         int first = Integer.parseInt(query.getOrDefault("after", "0"));
         int end = Math.min(lots.size(), first + PAGE_LOTS);
@@ -191,6 +197,8 @@ final class RealLedger implements StateReader {
     }
 
     private <T extends StateEntry> Stream<T> all(Class<T> type) {
-        return entries.values().stream().filter(entry -> type.isInstance(entry) && !entry.isEmpty()).map(type::cast);
+        return entries.values().stream()
+                .filter(entry -> type.isInstance(entry) && !entry.isEmpty())
+                .map(type::cast);
     }
 }

@@ -63,7 +63,8 @@ final class Treasury {
     JsonObject answer(HttpCall call) {
         String answer = answers.get(call.toString());
         if (answer == null) {
-            throw new RefusalException(404, call.target().contains("assets/") ? "unknown-asset" : "not-found", call.toString(), -1);
+            throw new RefusalException(
+                    404, call.target().contains("assets/") ? "unknown-asset" : "not-found", call.toString(), -1);
         }
         return JsonObject.parse(answer);
     }
