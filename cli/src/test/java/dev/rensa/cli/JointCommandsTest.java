@@ -58,6 +58,17 @@ class JointCommandsTest {
     }
 
     @Test
+    void shouldAskTheNodeForAHoldWhoseIdHasCapitals() {
+        node.on("GET /status", status.replace("'rules':4", "'rules':4,'timeMillis':1"));
+        node.on("GET /holds/" + "ab".repeat(32), 404, "{'code':'unknown-hold','detail':'this hold has ended'}");
+
+        CliRun released = run("propose release " + "AB".repeat(32) + " --out ~/release" + ACCOUNT, "");
+
+        assertThat(released.err()).contains("this hold has ended");
+        assertThat(released.status()).isOne();
+    }
+
+    @Test
     void shouldLeaveTheFileAloneAfterEachRefusal() throws IOException {
         run("sign ~/pay --words ~/a" + ACCOUNT, "y\n");
         String before = Files.readString(folder.resolve("pay"));

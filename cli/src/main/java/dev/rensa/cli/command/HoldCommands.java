@@ -24,6 +24,7 @@ import java.math.BigDecimal;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.IntStream;
@@ -258,11 +259,11 @@ public final class HoldCommands {
     }
 
     static String checked(String id) {
-        if (!id.matches("[0-9a-f]{64}")) {
+        if (!id.matches("[0-9a-fA-F]{64}")) {
             throw CommandFailure.usage("'" + id
                     + "' is not the id of a hold, which has 64 hexadecimal digits. A payment's id is shorter.");
         }
-        return id;
+        return id.toLowerCase(Locale.ROOT);
     }
 
     private static CommandFailure unknown(Terminal terminal) {
