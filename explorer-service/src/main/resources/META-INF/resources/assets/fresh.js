@@ -1,5 +1,6 @@
 // Fetches the page again when something happened and lays what is new into its live parts.
 import { on } from "./events.js";
+import { updateChain } from "./leap.js";
 import { morph } from "./morph.js";
 import { signInAgain } from "./session.js";
 
@@ -14,6 +15,7 @@ const versionHeader = "Rensa-Page-Version";
 let fetching = false;
 let wanted = false;
 let lastMillis = 0;
+let stillMillis = 0;
 let timer;
 
 /** The page as the server last sent it; see PageChanges.java. */
@@ -53,9 +55,7 @@ async function fetchPage() {
     location.reload();
     return;
   }
-  for (const region of regions(document)) {
-    morph(region, page.getElementById(region.id));
-  }
+  stillMillis = updateChain(() => regions(document).forEach((region) => morph(region, page.getElementById(region.id))));
   document.dispatchEvent(new Event("refreshed"));
   // A block is on its way to some nodes. Its arrival causes no event here.
   wanted ||= document.querySelector("[data-unsettled]") !== null;
@@ -90,7 +90,7 @@ function every() {
 export { soon as refreshSoon };
 
 function soon() {
-  const due = lastMillis + Math.max(leastMillis, every());
+  const due = lastMillis + Math.max(leastMillis, every(), stillMillis);
   timer ??= setTimeout(refresh, Math.max(gatherMillis, due - Date.now()));
 }
 

@@ -54,10 +54,21 @@ function load() {
   show();
 }
 
+/** The server does not know these names, so a filter sends the address. */
+function replaceOwnNames({ target }) {
+  for (const field of target.querySelectorAll("input[name=counterparty], input[name=shop]")) {
+    const named = [...ownNames].filter(([, name]) => name.toLowerCase() === field.value.trim().toLowerCase());
+    if (named.length === 1) {
+      field.value = named[0][0];
+    }
+  }
+}
+
 export function showOwnNames() {
   load();
   addEventListener("hashchange", load);
   document.addEventListener("refreshed", show);
+  document.addEventListener("submit", replaceOwnNames);
   forget.addEventListener("click", () => {
     ownNames.clear();
     save();

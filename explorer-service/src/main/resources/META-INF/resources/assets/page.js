@@ -1,6 +1,7 @@
 // What every page does: stays fresh, lets ages grow, switches colours, copies hashes. Without it the page is whole.
 import { keepAges } from "./ages.js";
 import { offerCopies } from "./copy.js";
+import { offerDownloads } from "./downloads.js";
 import { keepFresh } from "./fresh.js";
 import { showOwnNames } from "./names.js";
 import { offerSuggestions } from "./search.js";
@@ -10,6 +11,7 @@ import { offerThemes } from "./theme.js";
 showSession();
 offerThemes();
 offerCopies();
+offerDownloads();
 offerSuggestions();
 showOwnNames();
 keepAges();

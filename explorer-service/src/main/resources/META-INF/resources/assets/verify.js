@@ -154,7 +154,8 @@ function fillAssets({ operations, periods, definitions }, network) {
 }
 
 function fillSigners({ keys = [], signers = [] } = {}) {
-  const rows = keys.map((key) => copyOf("signer", { key }, [signers.includes(key) ? "signed" : "unsigned"]));
+  const nameOf = (key) => document.querySelector(`#signer-names [value="${key}"]`)?.textContent;
+  const rows = keys.map((key) => copyOf("signer", { key, name: nameOf(key) }, [signers.includes(key) ? "signed" : "unsigned"]));
   document.getElementById("signers").replaceChildren(...rows);
 }
 

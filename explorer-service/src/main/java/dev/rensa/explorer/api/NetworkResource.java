@@ -98,8 +98,9 @@ public class NetworkResource {
             @Parameter(required = true, schema = @Schema(type = SchemaType.STRING, minLength = 1, maxLength = 200))
                     @QueryParam("q")
                     @Nullable
-                    String query) {
-        return search.search(query);
+                    String query,
+            @QueryParam("after") @Schema(pattern = "^[0-9]{1,18}$") @Nullable String after) {
+        return search.search(query, after);
     }
 
     @GET

@@ -122,13 +122,16 @@ public class StoryResource {
     }
 
     @DELETE
-    @Operation(summary = "Ends the story: links are healed, and the miners that it stopped go on")
+    @Operation(
+            summary = "Ends the story: links are healed, and the miners that it stopped go on",
+            description =
+                    "After the step `mine`, healing decides the outcome. The story then takes its last step, and becomes `done`.")
     @APIResponse(responseCode = "200")
     @APIResponse(responseCode = "404", description = NO_STORY)
     @APIResponse(responseCode = "409", description = LabResource.CONFLICT)
     @Administrative
     public StoryView endStory() {
-        book.end();
+        book.cancel();
         reader.changed();
         return getStory();
     }

@@ -92,7 +92,7 @@ public interface ExplorerConfig {
         Optional<String> nodeAdminKey();
     }
 
-    /** An address that the pages show and find by this name. */
+    /** An address that the pages show and find by this name, or the key of a joint account's signer. */
     Map<String, String> labels();
 
     /** Address of the wallet as browsers reach it. The menu links to it. */

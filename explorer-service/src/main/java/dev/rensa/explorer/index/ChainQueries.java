@@ -145,6 +145,14 @@ public final class ChainQueries {
                 sql -> new EntryQuery(database.dialect(), key, EntryFilter.COINS).newest(sql, Long.MAX_VALUE, limit));
     }
 
+    /** Empty if the index has no transaction that this account has sent. */
+    public Optional<IndexedTransaction> newestSentBy(PublicKey key) {
+        return database
+                .snapshot(sql -> new EntryQuery(database.dialect(), key, EntryFilter.COINS).newestSent(sql))
+                .stream()
+                .findFirst();
+    }
+
     /** Who mined the blocks from a height on, most blocks first; block 0 has no miner. */
     public List<IndexedMiner> miners(long fromHeight, int limit) {
         return database.query(MINERS, Rows::miner, fromHeight, limit);
@@ -198,9 +206,9 @@ public final class ChainQueries {
         return found;
     }
 
-    /** The newest transactions that have this memo, or an operation with it. */
-    public List<IndexedTransaction> withMemo(String memo, int limit) {
-        return byMemo("%1$s = ? ORDER BY place DESC", List.of(Rows.utf8(memo)), limit);
+    /** The newest transactions that have this memo, or an operation with it, before a {@link IndexedTransaction#place}. */
+    public List<IndexedTransaction> withMemo(String memo, long before, int limit) {
+        return byMemo("%1$s = ? AND place < ? ORDER BY place DESC", List.of(Rows.utf8(memo), before), limit);
     }
 
     /** Some transactions with a memo that begins with a text, newest first. */
@@ -212,7 +220,7 @@ public final class ChainQueries {
         return byMemo("%1$s >= ? AND %1$s < ? ORDER BY %1$s, place", List.of(lowest, highest), limit);
     }
 
-    private List<IndexedTransaction> byMemo(String condition, List<byte[]> bounds, int limit) {
+    private List<IndexedTransaction> byMemo(String condition, List<?> bounds, int limit) {
         String coins = "SELECT place FROM transfer WHERE " + ExplorerDatabase.isCoin(database.dialect()) + " AND "
                 + EntryQuery.HAS_MEMO + " AND " + condition.formatted(EntryQuery.MEMO);
         String operations = "SELECT place FROM operation_memo WHERE " + condition.formatted("memo");

@@ -65,6 +65,12 @@ final class EntryQuery {
         return read(sql, -1, before, "DESC", limit);
     }
 
+    /** The newest transaction that the account has sent, if any. */
+    List<IndexedTransaction> newestSent(Sql sql) throws SQLException {
+        sources.add(new Source("transfer WHERE " + SENDER, side(key)));
+        return read(sql, -1, Long.MAX_VALUE, "DESC", 1);
+    }
+
     /** Newest first, before a place, without operations that change neither a lot nor a hold of the account. */
     List<IndexedTransaction> newestChanges(Sql sql, long before, int limit) throws SQLException {
         addChanges();

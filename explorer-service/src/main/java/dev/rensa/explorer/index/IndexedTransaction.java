@@ -11,4 +11,10 @@ import dev.rensa.protocol.transaction.Transaction;
  * @param timestampMillis time of that block
  */
 public record IndexedTransaction(
-        Transaction transaction, BlockHash block, long height, int position, long timestampMillis) {}
+        Transaction transaction, BlockHash block, long height, int position, long timestampMillis) {
+
+    /** A number that rises along the chain. */
+    public long place() {
+        return Place.of(height, position);
+    }
+}

@@ -133,6 +133,11 @@ final class DoubleSpendStory {
         return working == 0 && state != State.READY && state != State.RUNNING;
     }
 
+    /** Whether both sides have mined, so that restoring the links decides the outcome. */
+    synchronized boolean isAtLastStep() {
+        return step == Step.HEAL && (state == State.READY || state == State.RUNNING);
+    }
+
     /** Claims the next step for the caller, who must {@link #run} it; false if one runs or none is left. */
     synchronized boolean claim() {
         if (state != State.READY) {

@@ -54,6 +54,20 @@ public final class StoryRunner {
         return true;
     }
 
+    /**
+     * Ends the story for its reader. Once both sides have mined it is too late to cancel: restoring the links is the last
+     * step, so that step runs and reports the outcome.
+     */
+    public void cancel() {
+        withStory(present -> {
+            if (!present.isAtLastStep()) {
+                present.end();
+            } else if (present.claim()) {
+                executor.execute(present::run);
+            }
+        });
+    }
+
     /** Ends the story, heals the links and resumes the miners. Harmless if there is none. */
     public void end() {
         withStory(DoubleSpendStory::end);

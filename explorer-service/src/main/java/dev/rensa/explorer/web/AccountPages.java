@@ -1,7 +1,5 @@
 package dev.rensa.explorer.web;
 
-import static dev.rensa.explorer.web.PageQueryFilter.filled;
-
 import dev.rensa.explorer.api.query.AccountReader;
 import dev.rensa.explorer.api.query.AccountStatements;
 import dev.rensa.explorer.api.query.AssetReader;
@@ -76,8 +74,9 @@ public class AccountPages {
             @QueryParam("from") @Nullable String from,
             @QueryParam("to") @Nullable String to,
             @QueryParam("zone") @Nullable String zone) {
-        EntryChoice choice = new EntryChoice(
-                filled(asset), filled(memo), filled(counterparty), filled(from), filled(to), filled(zone));
+        ChoiceForm form =
+                ChoiceForm.read(new EntryChoice(asset, memo, counterparty, from, to, zone), desk::accountsCalled);
+        EntryChoice choice = form.choice();
         EntryChoice listed = new EntryChoice(
                 Objects.requireNonNullElse(choice.asset(), EntryChoice.ALL),
                 choice.memo(),
@@ -88,8 +87,10 @@ public class AccountPages {
         return desk.page(
                 request,
                 "",
+                form.status(),
                 reader -> Pages.account(
                         chain.account(address),
+                        accounts.policy(address).orElse(null),
                         accounts.balancesSinceFirstChange(address, BALANCES),
                         after == null ? accounts.pending(address) : List.of(),
                         entries.entries(address, listed, after),
@@ -97,8 +98,8 @@ public class AccountPages {
                         held(address),
                         holds.of(address, "outgoing", null, HOLDS),
                         holds.of(address, "incoming", null, HOLDS),
-                        symbols(address, choice),
-                        choice,
+                        symbols(address, form.typed()),
+                        form,
                         reader.ages()));
     }
 
@@ -112,25 +113,46 @@ public class AccountPages {
             @QueryParam("asset") @Nullable String asset,
             @QueryParam("from") @Nullable String from,
             @QueryParam("to") @Nullable String to,
-            @QueryParam("zone") @Nullable String zone) {
-        return desk.page(request, "", _ -> {
-            EntryChoice choice = EntryChoice.period(filled(asset), filled(from), filled(to), filled(zone));
-            if (choice.from() == null && choice.to() == null) {
-                Instant newest =
-                        Instant.ofEpochMilli(chain.blockAt(chain.tipHeight()).timestampMillis());
-                YearMonth month = YearMonth.from(newest.atZone(BookPeriod.parseZone(choice.zone())));
-                choice = EntryChoice.period(
-                        choice.asset(),
-                        month.atDay(1).toString(),
-                        month.atEndOfMonth().toString(),
-                        choice.zone());
+            @QueryParam("zone") @Nullable String zone,
+            @QueryParam("export") @Nullable String export) {
+        try {
+            String owner = chain.requireAddress(address);
+            ChoiceForm form =
+                    withPeriod(ChoiceForm.read(EntryChoice.period(asset, from, to, zone), desk::accountsCalled));
+            if (export != null && form.fault() == null) {
+                return PageRenderer.export(
+                        request,
+                        export,
+                        "address/" + owner + "/statement",
+                        form.choice().query());
             }
-            return Pages.statement(
-                    statements.statement(address, choice, after, STATEMENT_ROWS),
-                    symbols(address, choice),
-                    choice,
-                    after != null);
-        });
+            return desk.page(
+                    request,
+                    "",
+                    form.status(),
+                    _ -> Pages.statement(
+                            owner,
+                            form.fault() == null
+                                    ? statements.statement(owner, form.choice(), after, STATEMENT_ROWS)
+                                    : null,
+                            symbols(owner, form.typed()),
+                            form,
+                            after != null));
+        } catch (ProblemException e) {
+            return desk.problem(Reader.of(request), "", e.problem());
+        }
+    }
+
+    private ChoiceForm withPeriod(ChoiceForm form) {
+        EntryChoice choice = form.choice();
+        if (form.fault() != null || choice.from() != null || choice.to() != null) {
+            return form;
+        }
+        Instant newest = Instant.ofEpochMilli(chain.blockAt(chain.tipHeight()).timestampMillis());
+        YearMonth month = YearMonth.from(newest.atZone(BookPeriod.parseZone(choice.zone())));
+        EntryChoice whole = EntryChoice.period(
+                choice.asset(), month.atDay(1).toString(), month.atEndOfMonth().toString(), choice.zone());
+        return new ChoiceForm(whole, whole, null);
     }
 
     /** The coin and the assets to choose from. An issuer has the history of an asset without holding it. */

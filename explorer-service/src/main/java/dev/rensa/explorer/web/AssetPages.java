@@ -1,6 +1,7 @@
 package dev.rensa.explorer.web;
 
 import dev.rensa.explorer.api.query.AssetReader;
+import dev.rensa.explorer.api.query.EntryChoice;
 import dev.rensa.explorer.api.view.AssetInfo;
 import dev.rensa.protocol.api.asset.StatementView;
 import io.vertx.core.http.HttpServerRequest;
@@ -12,6 +13,8 @@ import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
@@ -52,15 +55,24 @@ public class AssetPages {
             @QueryParam("from") @Nullable String from,
             @QueryParam("to") @Nullable String to,
             @QueryParam("shop") @Nullable String shop,
-            @QueryParam("after") @Nullable String after) {
-        return desk.page(request, "assets", reader -> {
+            @QueryParam("after") @Nullable String after,
+            @QueryParam("export") @Nullable String export) {
+        ChoiceForm form = ChoiceForm.readDays(new EntryChoice(null, null, shop, from, to, null), desk::accountsCalled);
+        EntryChoice choice = form.choice();
+        if (export != null && form.fault() == null) {
+            return PageRenderer.export(
+                    request,
+                    export,
+                    "asset/" + URLEncoder.encode(name, StandardCharsets.UTF_8) + "/statement",
+                    EntryChoice.period(null, choice.from(), choice.to(), null).query());
+        }
+        return desk.page(request, "assets", form.status(), reader -> {
             AssetInfo asset = assets.asset(name);
             boolean indexed = asset.holders() != null;
             String chartStart =
                     LocalDate.parse(asset.today()).minusYears(CHART_YEARS).toString();
-            StatementView statement =
-                    assets.statement(asset.id(), month, PageQueryFilter.filled(from), PageQueryFilter.filled(to));
-            String only = PageQueryFilter.filled(shop);
+            StatementView statement = assets.statement(asset.id(), month, choice.from(), choice.to());
+            String only = choice.counterparty();
             Optional<AssetInfo.HoldersInfo> holders =
                     indexed ? Optional.of(assets.holders(asset.id(), HOLDERS)) : Optional.empty();
             return Pages.asset(
@@ -70,6 +82,7 @@ public class AssetPages {
                     holders.map(AssetInfo.HoldersInfo::inHolds).orElse(0L),
                     statement,
                     only == null ? null : assets.shops(asset.id(), statement.from(), statement.to(), only, null, 1),
+                    form,
                     indexed
                             ? assets.history(asset.id(), after, TRANSACTIONS)
                             : new AssetInfo.AssetHistoryInfo(List.of(), null),

@@ -1,5 +1,6 @@
 package dev.rensa.explorer.web;
 
+import dev.rensa.explorer.api.view.TransactionInfo;
 import dev.rensa.explorer.lab.StoryView;
 import io.quarkus.qute.TemplateExtension;
 
@@ -16,6 +17,11 @@ final class Captions {
             return step;
         }
         return story.done().isEmpty() ? "" : story.done().getLast();
+    }
+
+    /** The first byte of a transaction. A joint account sends the bodies of versions 1 and 2 as versions 3 and 4. */
+    static int signedVersion(TransactionInfo transaction) {
+        return transaction.version() + (transaction.joint() == null ? 0 : 2);
     }
 
     static boolean underWay(StoryView story) {

@@ -133,23 +133,31 @@ public class ChainPages {
     /** One match leads straight to its page. */
     @GET
     @Path("search")
-    public Response search(@Context HttpServerRequest request, @QueryParam("q") @Nullable String query) {
+    public Response search(
+            @Context HttpServerRequest request,
+            @QueryParam("q") @Nullable String query,
+            @QueryParam("after") @Nullable String after) {
         Reader reader = Reader.of(request);
         try {
-            SearchInfo found = find(query);
-            if (found.results().size() == 1 && !found.onlySimilar()) {
+            SearchInfo found = find(query, after);
+            if (found.results().size() == 1 && !found.onlySimilar() && after == null) {
                 return PageRenderer.lead(found.results().getFirst().path()).build();
             }
-            return desk.page(request, "", _ -> Pages.search(found, reader.ages()));
+            List<TransactionInfo> transactions = search.transactionsIn(found);
+            List<SearchInfo.Match> others = found.results().stream()
+                    .filter(match ->
+                            transactions.stream().noneMatch(it -> it.id().equals(match.id())))
+                    .toList();
+            return desk.page(request, "", now -> Pages.search(found, others, transactions, after != null, now.ages()));
         } catch (ProblemException e) {
             return desk.problem(reader, "", e.problem());
         }
     }
 
-    private SearchInfo find(@Nullable String query) {
-        SearchInfo found = search.search(query);
+    private SearchInfo find(@Nullable String query, @Nullable String after) {
+        SearchInfo found = search.search(query, after);
         String english = SampleNames.inEnglish(found.query());
-        return found.results().isEmpty() && !english.equals(found.query()) ? search.search(english) : found;
+        return found.results().isEmpty() && !english.equals(found.query()) ? search.search(english, after) : found;
     }
 
     /** Serves a helpful error page for all other paths. */

@@ -5,6 +5,8 @@ import io.quarkus.qute.TemplateExtension;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.math.MathContext;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -73,6 +75,11 @@ final class Formats {
     /** The same for a sum of any length. */
     static String grouped(BigInteger number) {
         return String.format(Locale.ROOT, "%,d", number);
+    }
+
+    /** A text as a value in the query of a link. */
+    static String encoded(String text) {
+        return URLEncoder.encode(text, StandardCharsets.UTF_8);
     }
 
     static long plusOne(long number) {

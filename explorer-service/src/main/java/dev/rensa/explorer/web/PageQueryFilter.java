@@ -72,9 +72,4 @@ public final class PageQueryFilter {
             throw new ProblemException(ExplorerProblem.INVALID_THEME, "theme must be `light`, `dark` or `system`.");
         }
     }
-
-    /** The value of a form's field; null if it was left empty. */
-    static @Nullable String filled(@Nullable String value) {
-        return value == null || value.isEmpty() ? null : value;
-    }
 }

@@ -4,6 +4,7 @@ import dev.rensa.explorer.api.WalletLink;
 import dev.rensa.explorer.api.query.AddressNames;
 import dev.rensa.explorer.api.query.ChainReader;
 import dev.rensa.explorer.api.query.LabReader;
+import dev.rensa.explorer.api.query.Labels;
 import dev.rensa.explorer.api.query.LedgerTime;
 import dev.rensa.explorer.api.query.NetworkReader;
 import dev.rensa.explorer.api.query.ValidatorsReader;
@@ -22,6 +23,9 @@ import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.net.URI;
+import java.text.Normalizer;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -65,9 +69,13 @@ class PageRenderer {
     }
 
     Response page(HttpServerRequest request, String section, Function<Reader, TemplateInstance> page) {
+        return page(request, section, Response.Status.OK.getStatusCode(), page);
+    }
+
+    Response page(HttpServerRequest request, String section, int status, Function<Reader, TemplateInstance> page) {
         Reader reader = Reader.of(request).ahead(clock.aheadMillis());
         try {
-            Response whole = answer(reader, section, Response.Status.OK.getStatusCode(), page.apply(reader));
+            Response whole = answer(reader, section, status, page.apply(reader));
             String known = request.getHeader(PageChanges.VERSION_HEADER);
             return known == null ? whole : changesSince(known, whole);
         } catch (ProblemException e) {
@@ -91,6 +99,7 @@ class PageRenderer {
     private Response answer(Reader reader, String section, int status, TemplateInstance page) {
         PagePreferences preferences = reader.preferences();
         Optional<Genesis> genesis = chain.genesis();
+        NetworkActivity activity = NetworkActivity.of(network.nodes());
         Shell shell = new Shell(
                 preferences.language(),
                 preferences.theme(),
@@ -100,7 +109,11 @@ class PageRenderer {
                 lab.isPresent(),
                 genesis.flatMap(Genesis::quorum).isPresent(),
                 validators.standstill().orElse(null),
-                NetworkActivity.of(network.nodes()),
+                activity,
+                validators
+                        .ifKnown()
+                        .map(known -> Attendance.of(known, activity.silent()))
+                        .orElse(null),
                 SampleNames.translated(names.now(), preferences.language()),
                 wallet.url().map(URI::toString).orElse(null),
                 signIn.signOutLink(reader.origin()),
@@ -112,6 +125,34 @@ class PageRenderer {
         return preferences.respond(
                 status,
                 page.setLocale(preferences.locale()).data("shell", shell).render());
+    }
+
+    /** The addresses that a text names: itself, or those that the pages show under this name in any language. */
+    List<String> accountsCalled(String text) {
+        String typed = Normalizer.normalize(text, Normalizer.Form.NFKC);
+        try {
+            return List.of(chain.requireAddress(typed));
+        } catch (ProblemException _) {
+            String name = SampleNames.inEnglish(typed);
+            return names.now().entrySet().stream()
+                    .filter(named -> !Labels.isSignerKey(named.getKey()))
+                    .filter(named -> Normalizer.normalize(named.getValue(), Normalizer.Form.NFKC)
+                            .equalsIgnoreCase(name))
+                    .map(Map.Entry::getKey)
+                    .toList();
+        }
+    }
+
+    /**
+     * Leads from a form to the file that its button names. A link could not follow the form's fields.
+     *
+     * @param path of the statement below {@code /api}
+     */
+    static Response export(HttpServerRequest request, String format, String path, String query) {
+        String file = format.equals("csv") ? path + ".csv" : path;
+        return Response.status(Response.Status.SEE_OTHER)
+                .header(HttpHeaders.LOCATION, Shell.rootOf(request.uri()) + "/api/" + file + "?" + query)
+                .build();
     }
 
     /**

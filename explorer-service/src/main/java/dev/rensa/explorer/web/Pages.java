@@ -1,6 +1,5 @@
 package dev.rensa.explorer.web;
 
-import dev.rensa.explorer.api.query.EntryChoice;
 import dev.rensa.explorer.api.view.AccountAssetsInfo;
 import dev.rensa.explorer.api.view.AccountEntries;
 import dev.rensa.explorer.api.view.AccountInfo;
@@ -23,6 +22,7 @@ import dev.rensa.explorer.api.view.ValidatorsInfo;
 import dev.rensa.explorer.lab.StoryView;
 import dev.rensa.explorer.traffic.SampleTraffic;
 import dev.rensa.protocol.api.FeesView;
+import dev.rensa.protocol.api.JointView;
 import dev.rensa.protocol.api.Problem;
 import dev.rensa.protocol.api.asset.ShopsPage;
 import dev.rensa.protocol.api.asset.StatementView;
@@ -80,6 +80,7 @@ final class Pages {
 
     static native TemplateInstance account(
             AccountInfo account,
+            @Nullable JointView joint,
             BalancesInfo balances,
             List<TransactionInfo> pending,
             AccountEntries history,
@@ -88,11 +89,15 @@ final class Pages {
             HoldInfo.AccountHoldsInfo outgoing,
             HoldInfo.AccountHoldsInfo incoming,
             List<String> symbols,
-            EntryChoice choice,
+            ChoiceForm form,
             Ages age);
 
     static native TemplateInstance statement(
-            AccountStatementInfo statement, List<String> symbols, EntryChoice choice, boolean paged);
+            String address,
+            @Nullable AccountStatementInfo statement,
+            List<String> symbols,
+            ChoiceForm form,
+            boolean paged);
 
     static native TemplateInstance hold(HoldInfo hold, Ages age);
 
@@ -107,11 +112,17 @@ final class Pages {
             long inHolds,
             StatementView statement,
             @Nullable ShopsPage asked,
+            ChoiceForm form,
             AssetInfo.AssetHistoryInfo history,
             boolean paged,
             Ages age);
 
-    static native TemplateInstance search(SearchInfo found, Ages age);
+    static native TemplateInstance search(
+            SearchInfo found,
+            List<SearchInfo.Match> others,
+            List<TransactionInfo> transactions,
+            boolean paged,
+            Ages age);
 
     static native TemplateInstance lab(
             LabInfo info,

@@ -1,10 +1,12 @@
 package dev.rensa.explorer.web;
 
+import dev.rensa.explorer.api.query.Labels;
 import dev.rensa.explorer.api.view.ValidatorsInfo.NodeProblem;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.Map;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,7 +20,8 @@ import org.jspecify.annotations.Nullable;
  * @param lab whether a node has a lab, in which links are cut on purpose
  * @param quorum whether validators make blocks final; otherwise blocks are mined
  * @param standstill why no block becomes final although one should; absent if all is well
- * @param names public names by address
+ * @param attendance absent where blocks are mined, and while no node reports the validators
+ * @param names public names by address, or by the key of a joint account's signer
  * @param wallet address of the wallet; absent if none is configured
  * @param signOut link that ends the session; empty if the reader has not signed in
  * @param assets whether the network's rules have assets
@@ -37,6 +40,7 @@ public record Shell(
         boolean quorum,
         @Nullable NodeProblem standstill,
         NetworkActivity activity,
+        @Nullable Attendance attendance,
         Map<String, String> names,
         @Nullable String wallet,
         String signOut,
@@ -45,6 +49,31 @@ public record Shell(
         long ledgerMillis,
         @Nullable Long windowStartMillis,
         boolean lacksHistory) {
+
+    /** Whether payments have to wait, because no block can become final. */
+    public boolean stalled() {
+        return standstill != null || (attendance != null && attendance.lacksQuorum());
+    }
+
+    public boolean missesValidators() {
+        return attendance != null && !attendance.missing().isEmpty();
+    }
+
+    public boolean troubled() {
+        return activity.troubled() || missesValidators();
+    }
+
+    /** Whether a node's sentence on a transaction in this state would speak of mining, although nobody mines here. */
+    public boolean speaksOfMining(String state) {
+        return quorum && (state.equals("pending") || state.equals("queued"));
+    }
+
+    /** The names of signers by their keys. */
+    public Map<String, String> signerNames() {
+        Map<String, String> signers = new TreeMap<>(names);
+        signers.keySet().removeIf(named -> !Labels.isSignerKey(named));
+        return signers;
+    }
 
     /** The public name of an address; null if it has none. */
     public @Nullable String nameOf(String account) {
@@ -61,6 +90,10 @@ public record Shell(
      * path prefix.
      */
     public String root() {
+        return rootOf(address);
+    }
+
+    static String rootOf(String address) {
         String path = address.split("[?#]", 2)[0];
         int folders =
                 (int) path.chars().skip(1).filter(character -> character == '/').count();

@@ -58,6 +58,19 @@ class DoubleSpendStoryTest {
     }
 
     @Test
+    void shouldReportTheOutcomeIfItIsCancelledTooLate() {
+        begin(2, 3);
+        STEPS.subList(0, 4).forEach(this::take);
+
+        book.cancel();
+
+        Patience.until("the story is over", () -> !view().state().equals("running"));
+        assertThat(view().state()).isEqualTo("done");
+        assertThat(view().facts().stands()).isEqualTo("double-spend");
+        assertThat(network.resting()).isEmpty();
+    }
+
+    @Test
     void shouldTellTheOddsOfTheMeasuredShare() {
         begin(2, 3);
 
@@ -75,7 +88,7 @@ class DoubleSpendStoryTest {
         assertThat(network.cuts()).hasSize(4);
         assertThat(book.begin(plan(1, 1), TestNetwork.GENESIS)).isFalse();
 
-        book.end();
+        book.cancel();
         assertThat(view().state()).isEqualTo("ended");
         assertThat(network.cuts()).isEmpty();
         assertThat(network.resting()).isEmpty();

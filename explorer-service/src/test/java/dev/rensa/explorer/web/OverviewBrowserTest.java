@@ -82,6 +82,60 @@ class OverviewBrowserTest extends BrowserStories {
     }
 
     @Test
+    void shouldListEveryPaymentWithOneMemo() {
+        Page page = browser.phone();
+        page.navigate("/search?q=dues");
+
+        assertThat(page.locator("main .rows li")).hasCount(20);
+        assertThat(page.locator("main .rows .amount").first()).hasText("5.9 RNS");
+        assertThat(page.locator("main .rows .way").first()).containsText("the faucet");
+        Browser.picture(page, "search-memo", false);
+        Browser.mustBeOpenToAll(page);
+        page.locator("a[rel=next]").click();
+
+        assertThat(page.locator("main .rows li")).hasCount(10);
+        assertThat(page.locator("main .rows .amount").first()).hasText("1.9 RNS");
+        assertThat(page.locator("main .rows .amount").last()).hasText("0.1 RNS");
+        assertThat(page.locator("a[rel=next]")).hasCount(0);
+    }
+
+    @Test
+    void shouldShowTheNewestBlocksAtOnceAfterManyHaveArrived() {
+        Page page = browser.desk();
+        page.navigate("/");
+        // A hidden page does not refresh, so all blocks arrive between two refreshes.
+        page.evaluate("""
+            () => {
+              Object.defineProperty(document, "visibilityState", { value: "hidden", configurable: true });
+              window.readable = [];
+              document.addEventListener("refreshed", () => {
+                const panel = document.querySelector(".chain").getBoundingClientRect();
+                const newest = document.querySelector(".mined > a");
+                const box = newest.getBoundingClientRect();
+                const isShown = box.left >= panel.left && box.right <= panel.right;
+                readable.push(isShown && getComputedStyle(newest).opacity === "1");
+              });
+            }
+            """);
+        for (int i = 0; i < TreeDrawing.COLUMNS + 2; i++) {
+            ask(0, "/test/mine");
+            everyNode("/test/follow");
+        }
+        untilSeen();
+
+        page.evaluate("""
+            () => {
+              readable.length = 0;
+              delete document.visibilityState;
+              document.dispatchEvent(new Event("visibilitychange"));
+            }
+            """);
+
+        assertThat(page.locator(".mined .number").first()).hasText(Long.toString(height()));
+        assertThat((List<?>) page.evaluate("readable")).isNotEmpty().allMatch(Boolean.TRUE::equals);
+    }
+
+    @Test
     void shouldSuggestWhileTyping() {
         Page page = browser.desk();
         page.navigate("/search?q=nothing");

@@ -114,7 +114,7 @@ class QuorumPagesTest {
         String page = words("/validators", "en");
 
         assertThat(page)
-                .contains("Must agree 3", "May be offline 1", "May be malicious 1")
+                .contains("Must agree 3", "May still go offline 1", "May be malicious 1")
                 .contains("connected to 1 of 4 nodes", "remove: node-")
                 .contains("node-4 Slot " + EVIDENCE_SLOT, "two processes use the same node key")
                 .contains("DELETE /validators/" + accused, "Reported by node-2")
@@ -171,7 +171,7 @@ class QuorumPagesTest {
                 .contains(
                         "Joint account Signatures required: 2 / 3",
                         "Signed " + alice,
-                        "Signed " + bob,
+                        "Signed the bank",
                         "No signature recorded " + carol);
         assertThat(words(path, "ja")).contains("共同アカウント", "署名あり " + alice, "署名の記録なし " + carol);
         assertThat(words("/tx/" + VotingNetwork.PAYMENT.id(), "en")).doesNotContain("Joint account");

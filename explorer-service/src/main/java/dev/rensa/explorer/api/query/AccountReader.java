@@ -16,6 +16,7 @@ import dev.rensa.explorer.index.EntryFilter;
 import dev.rensa.explorer.index.IndexCursor;
 import dev.rensa.explorer.index.IndexedBlock;
 import dev.rensa.protocol.address.Address;
+import dev.rensa.protocol.api.JointView;
 import dev.rensa.protocol.asset.AssetDefinition;
 import dev.rensa.protocol.asset.AssetId;
 import dev.rensa.protocol.crypto.PublicKey;
@@ -29,6 +30,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -93,6 +95,14 @@ public class AccountReader {
                                 ? null
                                 : Inputs.account(other, chain.cursor().genesis().addressPrefix()))
                 .between(before + 1, last);
+    }
+
+    /** The signers of a joint account. Its address does not reveal them, so they are known once it has sent. */
+    public Optional<JointView> policy(String address) {
+        PublicKey key = Inputs.account(address, chain.cursor().genesis().addressPrefix());
+        return queries.newestSentBy(key)
+                .flatMap(sent -> sent.transaction().joint())
+                .map(JointView::of);
     }
 
     /** The symbols of the assets in an account's newest operations. */

@@ -13,6 +13,7 @@ import dev.rensa.protocol.transaction.CoinTransaction;
 import dev.rensa.protocol.transaction.OperationLabel;
 import dev.rensa.protocol.transaction.Transaction;
 import jakarta.enterprise.context.ApplicationScoped;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Predicate;
@@ -27,6 +28,12 @@ class LedgerSearch {
 
     /** Names have no index, so a search reads those of at most this many assets. */
     private static final int MAX_NAMES = 1_000;
+
+    /** Memos with marks are not indexed by time, so a search reads at most this many that begin with an order number. */
+    private static final int MAX_MARKED = 1_000;
+
+    /** A transaction with its place on the chain. */
+    record Placed(long place, Match match) {}
 
     private final AssetLookups assets;
     private final ChainQueries queries;
@@ -61,11 +68,19 @@ class LedgerSearch {
                         .map(LedgerSearch::match);
     }
 
-    /** An order number also finds its earning and its refunds, whose memos go on with marks. */
-    Stream<Match> byMemo(String memo, int limit) {
+    /**
+     * Newest first, before a place. An order number also finds its earning and its refunds, whose memos go on with marks.
+     */
+    List<Placed> byMemo(String memo, long before, int limit) {
         return Stream.concat(
-                matches(queries.withMemo(memo, limit), memo::equals),
-                matches(queries.withMemoPrefix(memo + " ", limit), memo::equals));
+                        queries.withMemo(memo, before, limit).stream(),
+                        queries.withMemoPrefix(memo + " ", MAX_MARKED).stream())
+                .filter(found -> found.place() < before)
+                .flatMap(found -> matches(List.of(found), memo::equals).map(match -> new Placed(found.place(), match)))
+                .distinct()
+                .sorted(Comparator.comparingLong(Placed::place).reversed())
+                .limit(limit)
+                .toList();
     }
 
     /** Searches transactions that the index does not have yet. */

@@ -1,6 +1,7 @@
 package dev.rensa.explorer.api.query;
 
 import dev.rensa.explorer.api.problem.ExplorerProblem;
+import dev.rensa.explorer.api.query.LedgerSearch.Placed;
 import dev.rensa.explorer.api.view.NodeRef;
 import dev.rensa.explorer.api.view.OtherNodeInfo;
 import dev.rensa.explorer.api.view.SearchInfo;
@@ -90,8 +91,12 @@ public class Search {
         this.nodes = nodes;
     }
 
-    /** Everything that the query may mean; an empty list if nothing fits. */
-    public SearchInfo search(@Nullable String typed) {
+    /**
+     * Everything that the query may mean; an empty list if nothing fits.
+     *
+     * @param after {@code next} of the previous page. Later pages have only the older transactions with this memo
+     */
+    public SearchInfo search(@Nullable String typed, @Nullable String after) {
         String query = typed == null ? "" : typed.strip();
         if (query.isEmpty()) {
             throw new ProblemException(
@@ -106,29 +111,49 @@ public class Search {
         }
         String prefix = chain.cursor().genesis().addressPrefix();
         SearchTerm term = SearchTerm.of(query);
-        List<Match> exact = matches(query, term, prefix);
-        List<Match> matches = (exact.isEmpty() ? ledger.byMemoPrefix(query, MAX_READ) : exact.stream())
+        List<Placed> byMemo = ledger.byMemo(query, AccountReader.place(after), MAX_READ);
+        List<Match> exact = after == null ? matches(query, term, prefix, !byMemo.isEmpty()) : new ArrayList<>();
+        byMemo.forEach(found -> exact.add(found.match()));
+        List<Match> matches = (exact.isEmpty() && after == null ? ledger.byMemoPrefix(query, MAX_READ) : exact.stream())
                 .distinct()
                 .toList();
+        List<Match> shown = matches.stream().limit(MAX_RESULTS).toList();
         // One character may be missing from an address that was meant to be complete.
         boolean mistyped = matches.isEmpty()
                 && term.head().startsWith(prefix + "1")
                 && term.head().length() >= prefix.length() + ADDRESS_CHARACTERS - 1;
         return new SearchInfo(
                 query,
-                matches.stream().limit(MAX_RESULTS).toList(),
+                shown,
                 exact.isEmpty() && !matches.isEmpty(),
                 matches.size() > MAX_RESULTS,
+                byMemo.stream()
+                        .filter(found -> !shown.contains(found.match()))
+                        .findFirst()
+                        .map(found -> Long.toString(found.place() + 1))
+                        .orElse(null),
                 mistyped ? addressFault(term, prefix).orElse(null) : null);
     }
 
-    private List<Match> matches(String query, SearchTerm term, String prefix) {
+    /** The transactions among the results that the index or a node still has. */
+    public List<TransactionInfo> transactionsIn(SearchInfo found) {
+        return found.results().stream()
+                .filter(match -> match.kind().equals("transaction"))
+                .map(Match::id)
+                .distinct()
+                .flatMap(id -> chain.findTransaction(TransactionId.fromHex(id)).stream())
+                .toList();
+    }
+
+    /** All but the indexed memos. */
+    private List<Match> matches(String query, SearchTerm term, String prefix, boolean hasMemo) {
         List<Match> matches = new ArrayList<>();
         term.height()
                 .flatMap(queries::blockAt)
                 .ifPresent(block -> matches.add(block(block.hash().toHex(), block.height())));
         ledger.bySymbol(term, MAX_READ).forEach(matches::add);
         Map<String, String> named = names.now();
+        named.keySet().removeIf(Labels::isSignerKey);
         Optional<String> fault = addressFault(term, prefix);
         (fault.isEmpty() ? Stream.of(term.head()) : addresses(term, prefix, named.keySet()))
                 .forEach(address -> matches.add(account(address, named.getOrDefault(address, address))));
@@ -145,10 +170,9 @@ public class Search {
                 matches.add(account(address, name));
             }
         });
-        ledger.byMemo(query, MAX_READ).forEach(matches::add);
         ledger.byName(term).forEach(matches::add);
         // Pending transactions come from a node, for which a found hash or address need not wait.
-        if (matches.isEmpty() || (fault.isPresent() && term.head().length() != HASH_DIGITS)) {
+        if ((matches.isEmpty() && !hasMemo) || (fault.isPresent() && term.head().length() != HASH_DIGITS)) {
             LedgerSearch.byMemo(query, nodes.pendingTransactionsOrEmpty()).forEach(matches::add);
         }
         return matches;

@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param onlySimilar whether nothing matches, and the results are memos that only begin with the query
  * @param more whether further results are left out
+ * @param next {@code after} for the older transactions with this memo; absent if there are none
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record SearchInfo(
@@ -16,6 +17,7 @@ public record SearchInfo(
         List<Match> results,
         boolean onlySimilar,
         boolean more,
+        @Nullable String next,
         @Nullable String addressProblem) {
 
     /** One match. */

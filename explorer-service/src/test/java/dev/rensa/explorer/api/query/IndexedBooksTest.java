@@ -22,6 +22,7 @@ import dev.rensa.explorer.fixture.TestNetwork;
 import dev.rensa.explorer.fixture.TestWatch;
 import dev.rensa.explorer.fixture.Treasury;
 import dev.rensa.explorer.fixture.VotingNetwork;
+import dev.rensa.explorer.index.AccountHistory;
 import dev.rensa.explorer.index.ChainIndexer;
 import dev.rensa.explorer.index.ChainQueries;
 import dev.rensa.explorer.index.IndexedTransaction;
@@ -182,7 +183,7 @@ class IndexedBooksTest {
                         .entries())
                 .extracting(AccountHistoryInfo.EntryInfo::height)
                 .containsExactly(4L, 2L);
-        assertThat(database.queries().withMemo("order 4711", 9))
+        assertThat(database.queries().withMemo("order 4711", AccountHistory.END, 9))
                 .extracting(IndexedTransaction::height)
                 .containsExactly(3L, 1L);
         assertThat(database.queries().withMemoPrefix("order 4", 9))
@@ -207,7 +208,7 @@ class IndexedBooksTest {
                         .entries())
                 .extracting(AccountHistoryInfo.EntryInfo::height)
                 .containsExactly(8L);
-        assertThat(database.queries().withMemo("order 47", 9))
+        assertThat(database.queries().withMemo("order 47", AccountHistory.END, 9))
                 .extracting(IndexedTransaction::height)
                 .containsExactly(7L, 1L);
         assertThat(statements
@@ -296,8 +297,8 @@ class IndexedBooksTest {
                 Cafe.signed(GENESIS, BOB, 2, Amount.ZERO, earning),
                 Cafe.signed(GENESIS, BOB, 3, Amount.ZERO, sale)));
 
-        assertThat(new LedgerSearch(database.assets(), database.queries()).byMemo("4712", 9))
-                .extracting("label")
+        assertThat(new LedgerSearch(database.assets(), database.queries()).byMemo("4712", AccountHistory.END, 9))
+                .extracting("match.label")
                 .containsExactly("4712", "4712");
     }
 
