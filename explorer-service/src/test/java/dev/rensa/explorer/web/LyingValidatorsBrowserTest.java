@@ -48,7 +48,7 @@ class LyingValidatorsBrowserTest extends BrowserStories {
         assertThat(page.locator(".chart canvas")).isVisible();
         page.locator("#statement [name=from]").fill("2026-01-01");
         page.locator("#statement [name=to]").fill("2026-01-31");
-        page.locator("#statement button").click();
+        page.locator("#statement button").first().click();
         assertThat(page.locator("#figures .chip")).hasText("closed");
         assertThat(page.locator("html")).hasJSProperty("scrollWidth", page.viewportSize().width);
         Browser.mustBeOpenToAll(page);
