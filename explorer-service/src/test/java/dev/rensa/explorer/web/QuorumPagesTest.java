@@ -230,7 +230,8 @@ class QuorumPagesTest {
                 .contains(
                         "−2.4 RNS In holds −2.4 RNS paid from hold",
                         "In holds −0.6 RNS release",
-                        "In holds +3 RNS hold")
+                        "In holds +3 RNS hold",
+                        "These sums count coins on hold as sent")
                 .doesNotContain("+0.6");
         assertThat(words("/address/" + address(TestNetwork.BOB) + "/statement?from=2026-01-01", "ja"))
                 .contains("仮押さえ分の支払い −2.4 −2.4");
