@@ -118,7 +118,7 @@ class IssuerTasksTest {
         assertThat(wallet.sent)
                 .extracting(ScriptedWallet.Sent::target)
                 .containsExactly(
-                        PREVIEW, "POST /wallets", "POST /wallets", TRIAL, "POST /wallets/w2/cards/lost", PAYOUTS);
+                        PREVIEW, TRIAL, "POST /wallets", "POST /wallets", "POST /wallets/w2/cards/lost", PAYOUTS);
         assertThat(wallet.sent.getLast().idempotencyKey()).isEqualTo("move-in-POINT");
         assertThat(Files.readString(cards).replace("\"", "").lines().skip(1))
                 .containsExactly(
@@ -149,6 +149,28 @@ class IssuerTasksTest {
         wallet.after(TRIAL, _ -> {}).on(TRIAL, 422, REUSED).sent.clear();
         assertThat(run(command)).contains("No balance was issued now", "--memo-column");
         assertThat(wallet.sent).extracting(ScriptedWallet.Sent::target).doesNotContain(PAYOUTS);
+    }
+
+    @Test
+    void shouldRepeatAMoveWithTheAddressOfAnErasedCustomerAndCreateNothingForIt() {
+        withAKnownAndANewCustomer()
+                .on(TRIAL, "{'repeated':true,'erased':[{'reference':'1','address':'rns1pgone'},{'reference':'2'}]}");
+
+        assertThat(run("move-in pom.xml --asset POINT --yes --cards " + folder.resolve("cards.csv")))
+                .contains("who get no wallet and no card: 2, 3.", "Final: cafe issues 5 POINT");
+
+        assertThat(wallet.sent).extracting(ScriptedWallet.Sent::target).containsExactly(PREVIEW, TRIAL, PAYOUTS);
+        assertThat(wallet.sent.get(1).body().texts("withoutBalance")).containsExactly("2");
+        assertThat(wallet.sent.getLast().body().toJson()).contains("rns1pgone");
+    }
+
+    @Test
+    void shouldIssueNoNewBalanceToAnErasedCustomer() {
+        customers("7", "8");
+        wallet.on(TRIAL, "{'erased':[{'reference':'8'}]}");
+
+        assertThat(run("move-in pom.xml --asset POINT --yes")).contains("line 3: The customer 8 was erased");
+        assertThat(wallet.sent).extracting(ScriptedWallet.Sent::target).containsOnly(PREVIEW, TRIAL);
     }
 
     @Test
@@ -240,7 +262,9 @@ class IssuerTasksTest {
         withAKnownAndANewCustomer().on("POST /wallets/w1/enrollers", 409, "{'code':'not-a-customer'}");
 
         assertThat(run("move-in pom.xml --asset POINT --enrollers --yes")).doesNotContain("Created");
-        assertThat(wallet.sent).extracting(ScriptedWallet.Sent::target).endsWith(TRIAL, "POST /wallets/w1/enrollers");
+        assertThat(wallet.sent)
+                .extracting(ScriptedWallet.Sent::target)
+                .endsWith(TRIAL, "POST /wallets", "POST /wallets/w1/enrollers");
     }
 
     @Test

@@ -33,6 +33,7 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -41,6 +42,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -50,7 +52,8 @@ import picocli.CommandLine.Parameters;
 
 /**
  * Moves customers in from another system. Each step can be repeated: a wallet is found by its reference, only a wallet
- * that never had a card gets one, and the balances are one payout with a fixed key.
+ * that never had a card gets one, and the balances are one payout with a fixed key. An erased customer gets
+ * nothing, but keeps its lines in that payout.
  */
 @Command(addMethodSubcommands = false) // It is also the holder of its options.
 public final class MoveInCommand {
@@ -99,6 +102,9 @@ public final class MoveInCommand {
     /** The references of other wallets that differ from a new customer's only in width. */
     private final Set<String> similar = new LinkedHashSet<>();
 
+    /** The addresses that an earlier run has paid for customers who were erased since, by their references. */
+    private final Map<String, String> formerAddresses = new HashMap<>();
+
     MoveInCommand() {}
 
     @Command(
@@ -142,6 +148,9 @@ public final class MoveInCommand {
         session.intends(new Intent.Payout(issuer, asset.symbol(), true));
         Trial trial = tryIssuing(table, asset.today(), asset, issuer, lastDay, sending);
         List<Line> balances = trial.balances();
+        leaveOutErased(trial);
+        Set<Line> issued = Set.copyOf(balances);
+        table.checkEach(line -> requireRecipient(line, issued.contains(line), session), terminal);
         String issues = NameBook.of(issuer) + " issues " + Display.number(PayoutTable.sum(balances)) + " "
                 + asset.symbol() + " in " + Display.count(balances.size(), "line");
         if (!confirm(table, balances, remarks(table, trial), issues, terminal)) {
@@ -170,10 +179,7 @@ public final class MoveInCommand {
         CustomerReferences.requireUsable(reference, session);
         Line first = customers.putIfAbsent(reference, line);
         if (first == null) {
-            session.rensa().wallets().find(reference).ifPresent(wallet -> {
-                CustomerReferences.requireNotEnrolled(wallet, reference, session);
-                wallets.put(reference, wallet);
-            });
+            session.rensa().wallets().find(reference).ifPresent(wallet -> wallets.put(reference, wallet));
             if (!wallets.containsKey(reference)) {
                 CustomerReferences.inOtherWidth(reference, session).ifPresent(similar::add);
             }
@@ -183,6 +189,28 @@ public final class MoveInCommand {
         } else if (line.json().has("name") && !nameOf(line).equals(nameOf(first))) {
             throw CommandFailure.usage(
                     "Line " + first.number() + " has another name for the customer " + reference + ".");
+        }
+    }
+
+    /** A wallet that has such a reference now belongs to another person. */
+    private void leaveOutErased(Trial trial) {
+        for (JsonObject erased : trial.answer().list("erased", each -> each)) {
+            String reference = erased.text("reference");
+            customers.remove(reference);
+            wallets.remove(reference);
+            erased.findText("address").ifPresent(address -> formerAddresses.put(reference, address));
+        }
+    }
+
+    private void requireRecipient(Line line, boolean isIssued, WalletSession session) {
+        String reference = line.recipient();
+        if (isIssued && !customers.containsKey(reference) && !formerAddresses.containsKey(reference)) {
+            throw CommandFailure.usage("The customer " + reference + " was erased. Remove the line. If another person"
+                    + " has this number now, first sign that person up under New customer on the wallet's page.");
+        }
+        RensaWallet wallet = wallets.get(reference);
+        if (wallet != null && line.equals(customers.get(reference))) {
+            CustomerReferences.requireNotEnrolled(wallet, reference, session);
         }
     }
 
@@ -198,13 +226,17 @@ public final class MoveInCommand {
         List<JsonObject> lines = balances.stream()
                 .map(line -> line.entry(line.recipient(), asset).json())
                 .toList();
+        Set<String> withoutBalance =
+                table.lines().stream().map(Line::recipient).collect(Collectors.toCollection(LinkedHashSet::new));
+        balances.forEach(line -> withoutBalance.remove(line.recipient()));
         HttpCall call = HttpCall.of("POST", "wallets", issuer.id(), "trials", "payouts")
                 .idempotencyKey(sending.key())
                 .body(JsonObject.EMPTY
                         .with("asset", asset.symbol())
                         .with("account", asset.issuerAccount())
                         .with("lastDay", lastDay.forApi())
-                        .with("lines", lines));
+                        .with("lines", lines)
+                        .with("withoutBalance", List.copyOf(withoutBalance)));
         try {
             return new Trial(
                     day, balances, sending.session().rensa().connection().json(call));
@@ -234,6 +266,11 @@ public final class MoveInCommand {
                 .filter(line -> !line.isZero() && line.hasExpired(trial.day()))
                 .toList();
         PayoutTable.remark("Skipped lines, whose expiry date has passed", PayoutTable.numbers(expired))
+                .ifPresent(remarks::add);
+        List<Line> erased = table.lines().stream()
+                .filter(line -> !customers.containsKey(line.recipient()))
+                .toList();
+        PayoutTable.remark("Lines of erased customers, who get no wallet and no card", PayoutTable.numbers(erased))
                 .ifPresent(remarks::add);
         List<String> known = wallets.entrySet().stream()
                 .map(each -> each.getKey() + " (" + each.getValue().label() + ")")
@@ -404,7 +441,10 @@ public final class MoveInCommand {
     }
 
     private String addressOf(Line line) {
-        return Objects.requireNonNull(wallets.get(line.recipient())).address();
+        String former = formerAddresses.get(line.recipient());
+        return former != null
+                ? former
+                : Objects.requireNonNull(wallets.get(line.recipient())).address();
     }
 
     private static String nameOf(Line line) {

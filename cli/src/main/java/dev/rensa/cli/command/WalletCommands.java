@@ -234,7 +234,8 @@ public final class WalletCommands {
             return;
         }
         RensaWallet wallet = session.names().wallet(name);
-        terminal.confirm("Erase the name of " + wallet + "? This cannot be undone.");
+        terminal.confirm("Erase the name of " + wallet
+                + "? Its cards stop, and its balances stay in the wallet. This cannot be undone.");
         terminal.result(wallet.eraseName().json());
         terminal.say(
                 "Erased. Only its id " + wallet.id() + " names the wallet now. Older backups still have the name.");

@@ -80,6 +80,13 @@ public final class Wallets {
         }
     }
 
+    /** The id of the customer's wallet with a path. It costs far less than its keys. */
+    public WalletId idOf(String path) {
+        try (CustomerSeed seed = vault.seed()) {
+            return seed.id(path);
+        }
+    }
+
     /**
      * The recovery words of any other wallet, which the caller closes. The same arguments always give the same words.
      *
@@ -189,6 +196,11 @@ public final class Wallets {
     /** Whether a wallet's name was erased. The wallet need not be stored. */
     public boolean isErased(WalletId id) {
         return store.isErased(id);
+    }
+
+    /** Whether a stored wallet whose name was erased has this account. */
+    public boolean isErased(PublicKey account) {
+        return store.holderOf(account).filter(store::isErased).isPresent();
     }
 
     /** Names an account; null removes its name. */

@@ -1,12 +1,14 @@
 package dev.rensa.wallet.payment;
 
 import dev.rensa.protocol.api.AccountView;
+import dev.rensa.protocol.crypto.Hash;
 import dev.rensa.service.http.ProblemException;
 import dev.rensa.wallet.key.WalletId;
 import dev.rensa.wallet.key.Wallets;
 import dev.rensa.wallet.policy.Policy;
 import dev.rensa.wallet.policy.Spending;
 import dev.rensa.wallet.policy.SpendingRules;
+import dev.rensa.wallet.transfer.Marks;
 import dev.rensa.wallet.transfer.Order;
 import dev.rensa.wallet.transfer.PayoutRequest;
 import dev.rensa.wallet.transfer.writer.PaidRequests;
@@ -18,10 +20,14 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 
 /** Checks a payout against its wallet's policy, and passes it to the writer. Thread-safe. */
 @Singleton
 public final class PayoutSubmitter {
+
+    /** Lines are signed in their order, so a ledger that has a part of a payout has one of its first lines. */
+    private static final int FIRST_LINES = 8;
 
     private final PaidRequests paidRequests;
     private final Wallets wallets;
@@ -41,6 +47,13 @@ public final class PayoutSubmitter {
      * @param sender the sending account as a node sees it
      */
     public record PreparedPayout(PayoutRequest request, AccountView sender) {}
+
+    /** The marks by which the ledger shows that it has a part of the payout with this key. */
+    public static List<Hash> firstMarks(WalletId wallet, String key) {
+        return IntStream.range(0, FIRST_LINES)
+                .mapToObj(line -> Marks.ofLine(wallet, key, line))
+                .toList();
+    }
 
     /** Accepts all lines or none. A repeated request skips the policy. */
     public Payouts.Accepted submit(PreparedPayout payout) {
@@ -106,7 +119,7 @@ public final class PayoutSubmitter {
                     countsOrder.test(number) ? Spendings.ofLines(order).toList() : List.of();
             for (int index = 0; index < parts.size(); index++) {
                 try {
-                    rules.requireAllowedAtOnce(wallet, policy, parts.get(index));
+                    rules.requireAllowedAtOnce(policy, parts.get(index));
                 } catch (ProblemException e) {
                     throw index < order.lines()
                             ? new ProblemException(e.problem().inOperation(first + index, e.getMessage()))

@@ -59,9 +59,9 @@ public final class SpendingRules {
     }
 
     /** Also rejects a payment that would need an approval. It counts nothing. */
-    public void requireAllowedAtOnce(String wallet, Policy policy, Spending payment) {
+    public void requireAllowedAtOnce(Policy policy, Spending payment) {
         requireAllowed(policy, payment);
-        requireNoApproval(wallet, policy, payment);
+        requireNoApproval(policy, payment);
     }
 
     private static void requireAllowed(Policy policy, AssetSpending spending) {
@@ -101,7 +101,7 @@ public final class SpendingRules {
     public List<String> pass(String wallet, Policy policy, Spending payment, boolean approved, String name) {
         requireAllowed(policy, payment);
         if (!approved) {
-            requireNoApproval(wallet, policy, payment);
+            requireNoApproval(policy, payment);
         }
         return count(wallet, policy, payment, name);
     }
@@ -110,7 +110,7 @@ public final class SpendingRules {
     public List<String> passAll(String wallet, List<Spending> payments, String name) {
         Policy policy = policy(wallet).orElse(Policy.NONE);
         for (Spending payment : payments) {
-            requireAllowedAtOnce(wallet, policy, payment);
+            requireAllowedAtOnce(policy, payment);
         }
         return count(wallet, policy, Spending.total(payments), name);
     }
@@ -123,7 +123,7 @@ public final class SpendingRules {
      */
     public List<String> passRaise(String wallet, Spending raised, long more, String name) {
         Policy policy = policy(wallet).orElse(Policy.NONE);
-        requireAllowedAtOnce(wallet, policy, raised);
+        requireAllowedAtOnce(policy, raised);
         return count(wallet, policy, Spending.ofFee(Amount.ofMon(more)), name);
     }
 
@@ -222,16 +222,11 @@ public final class SpendingRules {
         return new Problem.Figures(asset.symbol(), asset.toQuantity(needed), null, asset.toQuantity(limit));
     }
 
-    private static void requireNoApproval(String wallet, Policy policy, Spending payment) {
+    private static void requireNoApproval(Policy policy, Spending payment) {
         if (policy.needsApproval(payment)) {
             throw new ProblemException(
                     WalletProblem.APPROVAL_NEEDED,
-                    "this amount needs another person's approval: request it as a single transfer with POST"
-                            + " /wallets/" + wallet
-                            + (payment.recipients().isEmpty()
-                                            || !payment.assets().isEmpty()
-                                    ? "/operations"
-                                    : "/transfers"));
+                    "this amount needs another person's approval, which only a single payment can get: request it alone");
         }
     }
 }

@@ -9,6 +9,7 @@ import dev.rensa.wallet.key.VaultLockedException;
 import dev.rensa.wallet.key.Wallet;
 import dev.rensa.wallet.node.AccountViews;
 import dev.rensa.wallet.node.Nodes;
+import dev.rensa.wallet.payment.PayoutSubmitter;
 import dev.rensa.wallet.payment.TransferSubmitter;
 import dev.rensa.wallet.transfer.Marks;
 import dev.rensa.wallet.transfer.TransferRefusedException;
@@ -19,7 +20,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,9 +29,6 @@ import org.jspecify.annotations.Nullable;
  */
 @Singleton
 final class KeyedPayments {
-
-    /** Lines are signed in their order, so a ledger that has a part of a payout has one of its first lines. */
-    private static final int FIRST_LINES = 8;
 
     private final Outcomes outcomes;
     private final TransferSubmitter transfers;
@@ -83,12 +80,7 @@ final class KeyedPayments {
                 List.of("payout", wallet.id().value(), key),
                 submit,
                 () -> payouts.earlier(network(), wallet.id(), key, hash).map(it -> new Payouts.Accepted(it, true)),
-                () -> isUnknownToLedger(
-                        wallet,
-                        account,
-                        IntStream.range(0, FIRST_LINES)
-                                .mapToObj(line -> Marks.ofLine(wallet.id(), key, line))
-                                .toList()));
+                () -> isUnknownToLedger(wallet, account, PayoutSubmitter.firstMarks(wallet.id(), key)));
     }
 
     private <T> T answer(

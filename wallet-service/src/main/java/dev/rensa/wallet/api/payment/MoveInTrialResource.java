@@ -3,6 +3,7 @@ package dev.rensa.wallet.api.payment;
 import static dev.rensa.wallet.transfer.recovery.RecoveryNeed.REFUSAL;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.rensa.protocol.address.Address;
 import dev.rensa.protocol.asset.AssetId;
 import dev.rensa.protocol.crypto.PublicKey;
@@ -28,6 +29,7 @@ import dev.rensa.wallet.transfer.TransferRefusedException;
 import dev.rensa.wallet.transfer.recovery.RecoveryNeeds;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.annotation.security.RolesAllowed;
+import jakarta.validation.Valid;
 import jakarta.validation.constraints.NotNull;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.HeaderParam;
@@ -41,10 +43,12 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.jspecify.annotations.Nullable;
 
@@ -92,16 +96,36 @@ public class MoveInTrialResource {
     }
 
     /**
+     * The payout of an import.
+     *
+     * @param lines the recipient of each is a customer's reference
+     * @param withoutBalance the references of the table's other customers. The command line of 0.8 leaves it out, and
+     *     cannot skip erased customers
+     */
+    public record NewMoveIn(
+            @Nullable JsonNode account,
+            @Nullable List<PaymentBodies.@Nullable NewTransfer> lines,
+            @Nullable String asset,
+            @Nullable String lastDay,
+            @Nullable List<@NotNull String> withoutBalance) {}
+
+    /**
      * What the payout would do.
      *
      * @param repeated whether it was accepted before
      * @param defaultLastDay of the lines without one of their own, if there are any
      * @param frozen the customers whose lines would end unpaid
+     * @param erased the customers who must get no wallet
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
-    public record MoveInTrial(boolean repeated, @Nullable String defaultLastDay, List<String> frozen) {}
+    public record MoveInTrial(
+            boolean repeated, @Nullable String defaultLastDay, List<String> frozen, List<ErasedCustomer> erased) {}
 
-    /** The recipient of each line is a customer's reference. The role is the one that creates wallets. */
+    /** A customer of the table who was erased. It has an address if an earlier run has paid that. */
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    public record ErasedCustomer(String reference, @Nullable String address) {}
+
+    /** The role is the one that creates wallets. */
     @POST
     @RolesAllowed("admin")
     @Consumes(MediaType.APPLICATION_JSON)
@@ -111,25 +135,36 @@ public class MoveInTrialResource {
     public MoveInTrial tryMoveIn(
             @PathParam("id") String id,
             @HeaderParam(WalletInputs.IDEMPOTENCY_KEY) @RequestKey @NotNull String key,
-            @NotNull PaymentBodies.NewPayout body) {
+            @NotNull @Valid NewMoveIn body) {
         Wallet issuer = lookup.wallet(id);
         wallets.requireUnlocked();
         AssetRequestReader.PayoutTerms terms =
                 reader.terms(body.asset(), "issue", body.lastDay()).orElseThrow();
+        int account = RequestReader.index(body.account());
+        List<PaymentBodies.NewTransfer> given = linesOf(body);
+        List<String> references = given.stream()
+                .map(line -> Objects.requireNonNull(line.recipient()))
+                .toList();
+        List<String> others = body.withoutBalance();
+        Map<String, PublicKey> former = others == null
+                ? Map.of()
+                : customers.erasedAndPaid(WalletLookup.account(issuer, account), key, references);
+        List<ErasedCustomer> erased = others == null ? List.of() : erased(references, others, former);
+        if (given.isEmpty()) {
+            return new MoveInTrial(false, null, List.of(), erased);
+        }
         Map<PublicKey, String> existing = new HashMap<>();
         List<String> missing = new ArrayList<>();
-        List<PayoutReader.Line> lines = addressed(body, existing, missing);
-        if (lines.isEmpty()) {
-            return new MoveInTrial(false, null, List.of());
-        }
-        PayoutSubmitter.PreparedPayout payout =
-                reader.payout(issuer, RequestReader.index(body.account()), terms, lines, key, caller.actor());
+        List<PayoutReader.Line> lines = addressed(given, former, existing, missing);
+        PayoutSubmitter.PreparedPayout payout = reader.payout(issuer, account, terms, lines, key, caller.actor());
         try {
             if (payouts.check(payout)) {
-                return new MoveInTrial(true, null, List.of());
+                return new MoveInTrial(true, null, List.of(), erased);
             }
         } catch (TransferRefusedException e) {
-            if (!USED_UP.contains(e.document().code()) || missing.isEmpty() || !isForgotten(missing.getFirst())) {
+            boolean mayBeIssued = USED_UP.contains(e.document().code())
+                    && (!former.isEmpty() || (!missing.isEmpty() && isForgotten(missing.getFirst())));
+            if (!mayBeIssued) {
                 throw e;
             }
         }
@@ -142,31 +177,59 @@ public class MoveInTrialResource {
                 .mapToObj(index -> issues.get(index).lastDay().toString())
                 .findFirst()
                 .orElse(null);
-        return new MoveInTrial(false, lastDay, frozen(terms.definition().id(), existing));
+        return new MoveInTrial(false, lastDay, frozen(terms.definition().id(), existing), erased);
     }
 
-    /** Replaces references by addresses, and notes which customers have a wallet. */
-    private List<PayoutReader.Line> addressed(
-            PaymentBodies.NewPayout body, Map<PublicKey, String> existing, List<String> missing) {
+    private static List<PaymentBodies.NewTransfer> linesOf(NewMoveIn body) {
         List<PaymentBodies.@Nullable NewTransfer> given = body.lines() == null ? List.of() : body.lines();
         PayoutReader.requireFewEnough(given.size());
-        String prefix = nodes.requireNetwork().addressPrefix();
-        List<PayoutReader.Line> lines = new ArrayList<>();
+        List<PaymentBodies.NewTransfer> lines = new ArrayList<>();
         for (PaymentBodies.NewTransfer line : given) {
             if (line == null || line.recipient() == null) {
                 throw ProblemException.malformed("each line needs a customer's reference as `recipient`");
             }
-            String reference = line.recipient();
-            Optional<PublicKey> known = wallets.list(WalletQuery.ofReference(reference)).stream()
-                    .map(wallet -> wallet.accounts().getFirst().key())
-                    .findFirst();
+            lines.add(line);
+        }
+        return lines;
+    }
+
+    private List<ErasedCustomer> erased(List<String> references, List<String> others, Map<String, PublicKey> former) {
+        PayoutReader.requireFewEnough(others.size());
+        return Stream.concat(references.stream(), others.stream())
+                .distinct()
+                .filter(reference -> former.containsKey(reference) || customers.isVacant(reference))
+                .map(reference -> new ErasedCustomer(
+                        reference,
+                        Optional.ofNullable(former.get(reference))
+                                .map(this::address)
+                                .orElse(null)))
+                .toList();
+    }
+
+    /** Replaces references by addresses, and notes which customers have a wallet. */
+    private List<PayoutReader.Line> addressed(
+            List<PaymentBodies.NewTransfer> given,
+            Map<String, PublicKey> former,
+            Map<PublicKey, String> existing,
+            List<String> missing) {
+        List<PayoutReader.Line> lines = new ArrayList<>();
+        for (PaymentBodies.NewTransfer line : given) {
+            String reference = Objects.requireNonNull(line.recipient());
+            Optional<PublicKey> known = Optional.ofNullable(former.get(reference))
+                    .or(() -> wallets.list(WalletQuery.ofReference(reference)).stream()
+                            .map(wallet -> wallet.accounts().getFirst().key())
+                            .findFirst());
             known.ifPresentOrElse(account -> existing.put(account, reference), () -> missing.add(reference));
-            String address = new Address(prefix, known.orElseGet(() -> standIn(reference))).toString();
+            String address = address(known.orElseGet(() -> standIn(reference)));
             lines.add(
                     PayoutReader.Line.of(PaymentBodies.NewTransfer.of(address, null, line.quantity(), null, line.memo())
                             .ofAsset(line.lastDay())));
         }
         return lines;
+    }
+
+    private String address(PublicKey account) {
+        return new Address(nodes.requireNetwork().addressPrefix(), account).toString();
     }
 
     /** An account for a customer who has none yet. Deriving the real keys of 10,000 would outlast the request. */

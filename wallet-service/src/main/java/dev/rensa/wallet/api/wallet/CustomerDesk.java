@@ -1,9 +1,13 @@
 package dev.rensa.wallet.api.wallet;
 
 import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.wallet.key.Account;
+import dev.rensa.wallet.key.Wallet;
 import dev.rensa.wallet.key.WalletId;
 import dev.rensa.wallet.key.WalletName;
 import jakarta.ws.rs.core.Response;
+import java.util.List;
+import java.util.Map;
 
 /** The wallets of customers. They share their routes with other wallets, and the shop keeps them. */
 public interface CustomerDesk {
@@ -22,4 +26,20 @@ public interface CustomerDesk {
 
     /** The account that an administrator's customer gets. Nothing is stored. */
     PublicKey keyOf(String reference);
+
+    /** Whether an imported customer with this reference was erased, and no wallet has the reference since. */
+    boolean isVacant(String reference);
+
+    /**
+     * The accounts of the erased customers whom an earlier run of an import has paid, by their references.
+     *
+     * @param lines the reference in each line of the import's payout
+     */
+    Map<String, PublicKey> erasedAndPaid(Account issuer, String idempotencyKey, List<String> lines);
+
+    /** Whether enrollers may serve a wallet. */
+    boolean isOpenToEnrollers(WalletId wallet);
+
+    /** Whether a till with a valid key sells for a wallet. */
+    boolean hasTill(Wallet wallet);
 }

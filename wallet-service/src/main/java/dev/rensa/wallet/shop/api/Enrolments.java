@@ -10,6 +10,7 @@ import dev.rensa.wallet.api.wallet.CustomerDesk;
 import dev.rensa.wallet.api.wallet.WalletBodies;
 import dev.rensa.wallet.api.wallet.WalletPresenter;
 import dev.rensa.wallet.api.wallet.WalletViews;
+import dev.rensa.wallet.key.Account;
 import dev.rensa.wallet.key.Wallet;
 import dev.rensa.wallet.key.WalletExistsException;
 import dev.rensa.wallet.key.WalletId;
@@ -19,11 +20,14 @@ import dev.rensa.wallet.key.Wallets;
 import dev.rensa.wallet.problem.WalletProblem;
 import dev.rensa.wallet.shop.card.CardStore;
 import dev.rensa.wallet.shop.customer.Admissions;
+import dev.rensa.wallet.shop.customer.BusinessWallets;
 import dev.rensa.wallet.shop.customer.Customers;
+import dev.rensa.wallet.shop.customer.ErasedCustomers;
 import jakarta.inject.Singleton;
 import jakarta.ws.rs.core.Response;
 import java.time.Clock;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -34,6 +38,8 @@ final class Enrolments implements CustomerDesk {
 
     private final Wallets wallets;
     private final Customers customers;
+    private final ErasedCustomers erased;
+    private final BusinessWallets businesses;
     private final Admissions admissions;
     private final CardStore cards;
     private final Caller caller;
@@ -43,6 +49,8 @@ final class Enrolments implements CustomerDesk {
     Enrolments(
             Wallets wallets,
             Customers customers,
+            ErasedCustomers erased,
+            BusinessWallets businesses,
             Admissions admissions,
             CardStore cards,
             Caller caller,
@@ -50,6 +58,8 @@ final class Enrolments implements CustomerDesk {
             Clock clock) {
         this.wallets = wallets;
         this.customers = customers;
+        this.erased = erased;
+        this.businesses = businesses;
         this.admissions = admissions;
         this.cards = cards;
         this.caller = caller;
@@ -75,6 +85,26 @@ final class Enrolments implements CustomerDesk {
     @Override
     public PublicKey keyOf(String reference) {
         return customers.keyOf(reference, Customers.Origin.ADMINISTRATOR);
+    }
+
+    @Override
+    public boolean isVacant(String reference) {
+        return erased.isVacant(reference);
+    }
+
+    @Override
+    public Map<String, PublicKey> erasedAndPaid(Account issuer, String idempotencyKey, List<String> lines) {
+        return erased.paidBy(issuer, idempotencyKey, lines);
+    }
+
+    @Override
+    public boolean isOpenToEnrollers(WalletId wallet) {
+        return cards.isOpenToEnrollers(wallet);
+    }
+
+    @Override
+    public boolean hasTill(Wallet wallet) {
+        return businesses.hasTill(wallet);
     }
 
     @Override

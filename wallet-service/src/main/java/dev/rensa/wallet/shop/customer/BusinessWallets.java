@@ -37,6 +37,14 @@ public final class BusinessWallets {
                 || (assets.exist() && hasIssuer(accounts));
     }
 
+    /** Whether a till with a valid key sells for a wallet. */
+    public boolean hasTill(Wallet wallet) {
+        return keys.list().stream()
+                .filter(key -> key.revokedAtMillis() == null)
+                .flatMap(key -> Stream.ofNullable(key.till()))
+                .anyMatch(till -> till.shopWallet().equals(wallet.id().value()));
+    }
+
     private boolean hasIssuer(Set<PublicKey> accounts) {
         String prefix = nodes.requireNetwork().addressPrefix();
         String next = null;

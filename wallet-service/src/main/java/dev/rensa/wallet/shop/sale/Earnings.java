@@ -117,8 +117,7 @@ public final class Earnings {
         String wallet = issuer.wallet().value();
         AssetDefinition asset = assets.definition(terms.asset());
         rules.policy(wallet).ifPresent(policy -> {
-            rules.requireAllowedAtOnce(
-                    wallet, policy, Spending.of(List.of(issue(terms)), assets::definition, Amount.ZERO));
+            rules.requireAllowedAtOnce(policy, Spending.of(List.of(issue(terms)), assets::definition, Amount.ZERO));
             rules.requireRoom(wallet, policy, asset, terms.earned());
         });
         long growth = terms.earned() - terms.spent();

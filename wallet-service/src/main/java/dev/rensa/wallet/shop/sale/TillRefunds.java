@@ -315,7 +315,7 @@ public final class TillRefunds {
                         : 0);
         Spending all = new Spending(List.of(), 0, List.of(new AssetSpending(asset, before + units, false)));
         String wallet = turn.issuer().wallet().value();
-        rules.policy(wallet).ifPresent(policy -> rules.requireAllowedAtOnce(wallet, policy, all));
+        rules.policy(wallet).ifPresent(policy -> rules.requireAllowedAtOnce(policy, all));
     }
 
     private static void requireSettled(Sale sale, Part part) {

@@ -26,14 +26,18 @@ import dev.rensa.wallet.key.Wallet;
 import dev.rensa.wallet.key.WalletExistsException;
 import dev.rensa.wallet.key.WalletName;
 import dev.rensa.wallet.key.WalletQuery;
+import dev.rensa.wallet.node.AccountViews;
 import dev.rensa.wallet.shop.card.CardCode;
 import dev.rensa.wallet.shop.customer.Customers;
 import dev.rensa.wallet.shop.customer.Customers.Origin;
+import dev.rensa.wallet.shop.customer.ErasedCustomers;
 import dev.rensa.wallet.shop.store.JdbcCardStore;
 import dev.rensa.wallet.store.JdbcForgottenStore;
+import dev.rensa.wallet.store.JdbcPayoutStore;
 import dev.rensa.wallet.transfer.Payout;
 import dev.rensa.wallet.transfer.TransferState;
 import dev.rensa.wallet.transfer.dbrestore.ForgottenStore;
+import dev.rensa.wallet.transfer.writer.PaidRequests;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -257,6 +261,35 @@ class RestoreStoryTest {
         assertRefused("idempotency-key-reused", () -> moveIn(lines.subList(1, 2)));
         moveIn(lines);
         assertThat(cafe.shop.lots(second, cafe.points.id())).isEqualTo(Map.of(Day.NEVER, 70L));
+    }
+
+    @Test
+    void shouldRepeatALostMoveInWithTheAccountOfAnErasedCustomer() {
+        List<String> references = List.of("1", "2", "3");
+        List<Customers.Enrolled> customers = references.stream()
+                .map(reference -> enrol(reference, Origin.ADMINISTRATOR))
+                .toList();
+        List<AssetOperation> lines = customers.stream()
+                .<AssetOperation>map(customer -> new Issue(cafe.points.id(), keyOf(customer), Day.NEVER, 70, ""))
+                .toList();
+        moveIn(lines);
+        restore();
+        WalletBench wallet = cafe.shop.wallet;
+        wallet.wallets().eraseName(customers.get(1).wallet().id());
+        ErasedCustomers erased = new ErasedCustomers(
+                wallet.wallets(),
+                new JdbcPayoutStore(wallet.database()),
+                new PaidRequests(wallet.engine().writer(), wallet.engine().phase()),
+                new AccountViews(wallet.nodes(), wallet.clock()),
+                wallet.nodes());
+        PublicKey former = keyOf(customers.get(1));
+
+        assertThat(erased.paidBy(cafe.issuer, "another table", references)).isEmpty();
+        assertThat(erased.paidBy(cafe.issuer, "move-in", references)).isEqualTo(Map.of("2", former));
+        moveIn(lines);
+
+        assertThat(erased.paidBy(cafe.issuer, "move-in", references)).isEqualTo(Map.of("2", former));
+        assertThat(cafe.shop.lots(former, cafe.points.id())).isEqualTo(Map.of(Day.NEVER, 70L));
     }
 
     @Test
