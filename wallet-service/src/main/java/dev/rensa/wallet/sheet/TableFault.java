@@ -26,6 +26,7 @@ public record TableFault(Kind kind, String message, List<String> values) {
         TOO_MANY_DECIMALS,
         UNIT,
         NO_UNIT,
+        NO_FEE_UNIT,
         FEE_OF_ASSET,
         WRONG_DAY,
         AMBIGUOUS_DAY,

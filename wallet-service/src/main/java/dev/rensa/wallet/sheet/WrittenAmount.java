@@ -57,15 +57,18 @@ public record WrittenAmount(String number, boolean inCoins) {
         }
         Matcher whole = WHOLE.matcher(WrittenNumber.read(digits, false, form.decimals()));
         if (!whole.matches()) {
-            throw fraction(cell, form);
+            throw fraction(cell, column, form);
         }
         WrittenAmount amount = new WrittenAmount(whole.group(1), false).payable(cell, form);
-        // For programs, `amount` always counts the smallest unit. A person who writes 5 there usually means 5 coins.
-        if (unit.isEmpty()
-                && column.name().equals(Columns.AMOUNT)
-                && form.decimals() > 0
-                && form.sender() != TableForm.Sender.PROGRAM) {
-            throw withoutUnit(cell, form);
+        // For programs, `amount` and `fee` always count the smallest unit. A person who writes 5 usually means 5 coins.
+        if (unit.isEmpty() && form.decimals() > 0 && form.sender() != TableForm.Sender.PROGRAM) {
+            if (column.name().equals(Columns.AMOUNT)) {
+                throw withoutUnit(cell, form);
+            }
+            if (form.kind() == TableKind.COINS && amount.mon().signum() > 0) {
+                throw Kind.NO_FEE_UNIT.refusal(
+                        "`" + cell + "` can count coins or mon: name the column `fee (coins)` or `fee (mon)`", cell);
+            }
         }
         return amount;
     }
@@ -94,9 +97,11 @@ public record WrittenAmount(String number, boolean inCoins) {
         return this;
     }
 
-    private static SheetException fraction(String cell, TableForm form) {
+    private static SheetException fraction(String cell, Sheet.Column column, TableForm form) {
         String advice = form.kind() == TableKind.COINS
-                ? "whole mon: for coins, name the column `coins` or write " + form.symbol() + " after the number"
+                ? "whole mon: for coins, name the column `"
+                        + (column.name().equals(Columns.FEE) ? "fee (coins)" : "coins") + "` or write " + form.symbol()
+                        + " after the number"
                 : "the smallest unit of " + form.symbol()
                         + (form.decimals() == 0 ? ": write a whole number" : ": name the column `quantity`");
         return Kind.FRACTION_OF_UNIT.refusal("`" + cell + "` has decimals, but these cells count " + advice, cell);

@@ -30,7 +30,7 @@ class PayoutPreviewTest {
 
     @Test
     void shouldShowMonAsCoinsAndKeepNamesAndFees() {
-        assertThat(preview("recipient;amount (mon);fee;memo\nhanako;150000000;200;tea\n"))
+        assertThat(preview("recipient;amount (mon);fee (mon);memo\nhanako;150000000;200;tea\n"))
                 .containsExactly(new PreviewLine(2, "hanako", "1.5", "tea", 200L, null, null, null, null));
     }
 
