@@ -22,6 +22,9 @@ import org.jspecify.annotations.Nullable;
 @Singleton
 public final class Approvals {
 
+    /** Selects the requests that were still open at their maximum age. No stored request has this state. */
+    public static final String EXPIRED = "expired";
+
     private final ApprovalStore store;
     private final TransferSubmitter transfers;
     private final Nodes nodes;
@@ -47,9 +50,12 @@ public final class Approvals {
     /** A page, newest first. Without a state it has those that are waiting, or approved but not yet sent. */
     public List<Approval> list(
             @Nullable String state, List<String> wallets, AssetChoice choice, @Nullable String before, int limit) {
-        return state == null
-                ? store.listOpen(clock.millis() - Approval.MAX_AGE.toMillis(), wallets, choice, before, limit)
-                : store.list(state, wallets, choice, before, limit);
+        long oldestMillis = clock.millis() - Approval.MAX_AGE.toMillis();
+        return switch (state) {
+            case null -> store.listOpen(oldestMillis, wallets, choice, before, limit);
+            case EXPIRED -> store.listExpired(oldestMillis, wallets, choice, before, limit);
+            default -> store.list(state, wallets, choice, before, limit);
+        };
     }
 
     /** A page of the approvals with an idempotency key, newest first. Without a state it has those of all states. */

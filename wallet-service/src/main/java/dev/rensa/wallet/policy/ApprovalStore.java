@@ -41,6 +41,10 @@ public interface ApprovalStore {
     List<Approval> listOpen(
             long sinceMillis, List<String> wallets, AssetChoice choice, @Nullable String before, int limit);
 
+    /** The same for those that are too old for {@link #listOpen}. */
+    List<Approval> listExpired(
+            long untilMillis, List<String> wallets, AssetChoice choice, @Nullable String before, int limit);
+
     /**
      * A page, newest first.
      *

@@ -143,6 +143,12 @@ public final class JdbcApprovalStore implements ApprovalStore {
     }
 
     @Override
+    public List<Approval> listExpired(
+            long untilMillis, List<String> wallets, AssetChoice choice, @Nullable String before, int limit) {
+        return page("(" + OPEN + ") AND created_at <= ?", untilMillis, wallets, choice, before, limit);
+    }
+
+    @Override
     public List<Approval> list(
             String state, List<String> wallets, AssetChoice choice, @Nullable String before, int limit) {
         return page("state = ?", state, wallets, choice, before, limit);

@@ -5,7 +5,7 @@ import { explain, post, takeKeyFrom } from "../wallet/api.js";
 import { copy, fillList, say, setOptional, setText, timeText } from "../wallet/dom.js";
 import { kindOf, showChange } from "../wallet/entries.js";
 import { exact, show } from "../wallet/money.js";
-import { expiryText, imageOf } from "./texts.js";
+import { debtText, expiryText, imageOf } from "./texts.js";
 
 /** The customer sees a sale while still at the counter. */
 const REFRESH_MILLIS = 5000;
@@ -66,6 +66,7 @@ function showCard({ label, code, qr, balances, entries }) {
     item.name.hidden = balance.name === balance.symbol;
     show(item.sum, exact(balance.quantity), balance.symbol);
     setOptional(item.expiry, balance.frozen ? say("cardFrozen") : expiryText(balance));
+    setOptional(item.debt, debtText(balance));
   });
   // The last list stays while the wallet is reading blocks.
   if (entries) {

@@ -1,7 +1,7 @@
 // What the till and the card both say.
 import { dayText } from "../wallet/days.js";
 import { say } from "../wallet/dom.js";
-import { exact, grouped } from "../wallet/money.js";
+import { exact, grouped, sentence } from "../wallet/money.js";
 
 const minutes = new Intl.DateTimeFormat(document.documentElement.lang, { timeStyle: "short" });
 
@@ -9,6 +9,11 @@ const minutes = new Intl.DateTimeFormat(document.documentElement.lang, { timeSty
 export function expiryText(balance) {
   const next = balance?.expiresNext;
   return next ? say("expiresOn", grouped(exact(next.quantity)), dayText(next.lastDay), balance.symbol) : "";
+}
+
+/** What a card owes for points that a refund could not take back; empty if it owes nothing. */
+export function debtText(balance) {
+  return balance?.owed ? say("cardOwes", sentence(exact(balance.owed.quantity), balance.symbol)) : "";
 }
 
 /** A card's code, however it was typed or scanned. */

@@ -2,7 +2,7 @@
 import { explain, explainReason, post } from "../wallet/api.js";
 import { copy, say, setOptional, setText, timeText } from "../wallet/dom.js";
 import { exact, sentence, show } from "../wallet/money.js";
-import { plainCode, timeOfDay } from "../card/texts.js";
+import { debtText, plainCode, timeOfDay } from "../card/texts.js";
 import { cancelRequest, hasEnded, isOlder } from "./requests.js";
 import { forget } from "./storage.js";
 import { ignoreSecondTap } from "./taps.js";
@@ -66,7 +66,7 @@ function showStep(parts, request, step, isEarlier) {
   showAmount(parts, request, step);
   showCause(parts, step);
   showOrder(parts, request, step);
-  if (state === "final") {
+  if (state === "final" && !request.wasUndone) {
     showDetails(parts, request, step);
   }
 }
@@ -102,7 +102,7 @@ function wordsOf(request, { state, sale, failure }) {
     case "cancelled":
       return ["tillCancelled", "tillCancelledHelp"];
     case "final":
-      return [request.refund ? "tillUndone" : finalTitle(sale)];
+      return request.wasUndone ? ["tillUndoneBefore", "tillUndoneBeforeHelp"] : [request.refund ? "tillUndone" : finalTitle(sale)];
     default:
       if (request.cancel && failure?.code === "unknown-order") {
         return [failureTitle(request), "tillMaybeLostHelp"];
@@ -139,9 +139,14 @@ function showCause(parts, { state, failure, sale, refund }) {
     explainReason(parts.cause, reasonCode ?? "failed", reason);
   } else if (!hasEnded({ state }) && (failure?.code ?? sale?.reasonCode) === "standstill") {
     setOptional(parts.cause, say("tillStandstill"));
-  } else if (failure?.code && state !== "cancelling") {
+  } else if (failure?.code && state !== "cancelling" && (hasEnded({ state }) || !advisesRetry(failure))) {
     explain(parts.cause, failure);
   }
+}
+
+/** The wallet tells a program to try again. The till does that by itself, and the cashier must not. */
+function advisesRetry({ status, code }) {
+  return (status >= 500 || status === 429) && code !== "no-node";
 }
 
 function showOrder(parts, request, { state, sale, refund }) {
@@ -173,6 +178,9 @@ function showDetails(parts, request, { sale, refund }) {
   const earning = { final: "tillEarned", failed: "tillEarnFailed" }[sale.earnState] ?? later;
   const earned = request.sale.quantity && line(earning, figure("earned"));
   setOptional(sale.earnState === "failed" ? parts.warning : parts.help, earned);
+  if (request.owed && sale.earnState === "final") {
+    setOptional(parts.warning, line("tillPaysDebt", exact(request.owed)));
+  }
   // The balance is a courtesy. The answer stands without it.
   showBalance(parts, request).catch(() => {});
 }
@@ -180,5 +188,6 @@ function showDetails(parts, request, { sale, refund }) {
 async function showBalance(parts, { sale, asset }) {
   const { balances } = await post("/cards/balance", { card: sale.card });
   const balance = balances.find((each) => each.asset === asset.asset);
-  setOptional(parts.balance, say("tillBalanceNow", sentence(exact(balance?.quantity ?? 0), asset.symbol)));
+  const now = say("tillBalanceNow", sentence(exact(balance?.quantity ?? 0), asset.symbol));
+  setOptional(parts.balance, [now, debtText(balance)].filter(Boolean).join(" · "));
 }

@@ -1,6 +1,7 @@
 // The sales of a day, and its totals for closing the till.
 import { explain, get, query } from "../wallet/api.js";
-import { copy, fillList, say, setOptional, setText } from "../wallet/dom.js";
+import { ZONE } from "../wallet/days.js";
+import { copy, fillList, say, setOptional, setText, timeText } from "../wallet/dom.js";
 import { exact, grouped, show } from "../wallet/money.js";
 import { timeOfDay } from "../card/texts.js";
 
@@ -63,7 +64,9 @@ async function load({ asset }, day, dayBegins, pages) {
   return first;
 }
 
-function showDay(parts, { day, symbol, totals, sales, next }, chosenDay, counter) {
+function showDay(parts, page, chosenDay, counter) {
+  const { day, symbol, totals, sales, next } = page;
+  explainTotals(parts, page);
   setText(parts.dayTitle, say(chosenDay ? "tillEarlierDay" : "tillToday"));
   if (!chosenDay) {
     parts.day.max = day;
@@ -87,6 +90,15 @@ function showDay(parts, { day, symbol, totals, sales, next }, chosenDay, counter
     return item;
   };
   fillList(parts.sales, sales, (sale) => sale.order, make, fillSale);
+}
+
+/** Says why the date or the totals may not be what the cashier expects. */
+function explainTotals(parts, { day, dayBegins, fromMillis, untilMillis, symbol, totals, sales, recovering }) {
+  const isLocal = new Date(`${day}T${String(dayBegins).padStart(2, "0")}:00`).getTime() === fromMillis;
+  setOptional(parts.zone, !isLocal && say("tillOtherZone", symbol, timeText(fromMillis), timeText(untilMillis), ZONE));
+  parts.recovering.hidden = !recovering;
+  const listed = sales.flatMap((sale) => (sale.cancelled ? [] : sale.refunds)).filter(({ state }) => state === "final");
+  parts.otherRefunds.hidden = totals.refunds <= listed.length;
 }
 
 function fillSale(item, sale) {

@@ -3,7 +3,7 @@ import { readQuantity } from "../wallet/asset/order.js";
 import { copy, say, setOptional, setText } from "../wallet/dom.js";
 import { focusInvalid, forgiveEdits, judge } from "../wallet/forms.js";
 import { coins, exact, parseQuantity, sentence, show } from "../wallet/money.js";
-import { expiryText, plainCode, timeOfDay } from "../card/texts.js";
+import { debtText, expiryText, plainCode, timeOfDay } from "../card/texts.js";
 import { refundRequest, saleRequest } from "./requests.js";
 import { ignoreSecondTap } from "./taps.js";
 
@@ -12,8 +12,8 @@ export function saleView(asset, card, balance, counter) {
   const available = exact(balance?.quantity ?? 0);
   setText(parts.title, say("balance"));
   show(parts.sum, available, asset.symbol);
-  setOptional(parts.detail, balance?.frozen ? say("cardFrozen") : expiryText(balance));
-  parts.detail.classList.toggle("trouble", Boolean(balance?.frozen));
+  setOptional(parts.detail, balance?.frozen ? say("cardFrozen") : debtText(balance) || expiryText(balance));
+  parts.detail.classList.toggle("trouble", Boolean(balance?.frozen || balance?.owed));
   setOptional(parts.order, say("tillCardEnds", plainCode(card).slice(-4)));
   setText(parts.spendLabel, say("tillSpend"));
   parts.spend.closest(".field").hidden = exact(asset.maxCharge) === 0n;
@@ -34,7 +34,7 @@ export function saleView(asset, card, balance, counter) {
     if (!given(parts.spend) && !given(parts.earn)) {
       judge(firstField(parts), say("amountMissing"));
     }
-    return saleRequest(asset, card, quantity, earnQuantity);
+    return { ...saleRequest(asset, card, quantity, earnQuantity), owed: balance?.owed?.quantity };
   });
   const ignores = (cards, text) => {
     const isOther = cards.length > 0 && !cards.includes(plainCode(card));
@@ -56,7 +56,7 @@ export function refundView(asset, sale, counter) {
   setOptional(parts.order, say("tillOrder", sale.order));
   ignoreSecondTap(parts.submit);
   show(parts.sum, left || earned, asset.symbol, left ? "" : "+");
-  setOptional(parts.detail, earned > 0n ? say("undoTakesBack", sentence(earned, asset.symbol)) : "");
+  setOptional(parts.detail, earned > 0n ? say(asset.controllable ? "undoTakesBack" : "undoKeeps", sentence(earned, asset.symbol)) : "");
   setText(parts.spendLabel, say("undoAmount"));
   setText(parts.submit, say("undoSale"));
   parts.earn.closest(".field").hidden = true;

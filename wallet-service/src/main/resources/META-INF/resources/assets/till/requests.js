@@ -152,8 +152,9 @@ async function send(request, inDoubt) {
       return stepOf(await post("/sales", request.sale, WAIT));
     }
     const headers = { ...WAIT, "Idempotency-Key": request.id };
-    const { sale, refund } = await post(`/sales/${request.order}/refunds`, request.refund, headers);
-    await keep(Object.assign(request, { refundId: refund.id }));
+    const { sale, refund, repeated } = await post(`/sales/${request.order}/refunds`, request.refund, headers);
+    // A first attempt counts as repeated if somebody else has undone the sale.
+    await keep(Object.assign(request, { refundId: refund.id }, repeated && !inDoubt && { wasUndone: true }));
     return stepOf(sale, refund);
   } catch (failure) {
     // The refusal of a repetition says nothing about the first attempt, unless it has an outcome.

@@ -27,6 +27,9 @@ const EXACT_DIGITS = 15;
 /** The headers of a call with a name that a person has typed. The wallet then refuses one that looks like another. */
 export const DISTINCT_NAME = { Prefer: "names=distinct" };
 
+/** The wallet's sentences for these codes are for programmers and operators. Their advice can be wrong on a page. */
+const OWN_WORDS = { "no-node": "noNodeNow", "role-missing": "roleMissing" };
+
 /** An answer that says no, as RFC 9457 writes it. */
 export class Problem extends Error {
   constructor(status, document) {
@@ -184,6 +187,10 @@ export function explain(element, failure) {
   }
   if (isSignedIn && failure.status === 401) {
     element.textContent = say(failure.code ? "signInRefused" : "noticeSession");
+    return;
+  }
+  if (OWN_WORDS[failure.code]) {
+    element.textContent = say(OWN_WORDS[failure.code]);
     return;
   }
   const own = failure instanceof NoAnswer ? say("noAnswer") : asSentence(failure.message);

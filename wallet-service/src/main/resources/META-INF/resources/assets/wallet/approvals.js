@@ -4,6 +4,7 @@ import { explain, get, post, query } from "./api.js";
 import { asRequested, fillOperations, showSummary, sizesOf, summaryOf } from "./asset/operations.js";
 import { announce, ask, copy, fillList, once, say, setOptional, setText, setTime } from "./dom.js";
 import { fillAddress } from "./facts.js";
+import { clicks } from "./forms.js";
 import { holdTitleOf } from "./hold/operations.js";
 import { requested, sentence, show, showAll } from "./money.js";
 import { learnNames, nameOf, showParty, titlesOf } from "./names.js";
@@ -17,9 +18,7 @@ const DECISIONS = {
   withdraw: ["withdrawAsk", "withdrawAsk", "withdrawn"],
 };
 
-/** The wallet's limit for the age of an open request. */
-const MAX_AGE_MILLIS = 7 * 86_400_000;
-const MAX_ENDED = 20;
+const ENDED_PER_PAGE = 20;
 
 /** The requests that can still be paid: those that wait, and those that were approved but could not be sent. */
 export async function loadWaiting() {
@@ -32,16 +31,18 @@ export async function loadWaiting() {
   return waiting;
 }
 
-/** The newest requests that were refused or withdrawn, or that have expired. */
-async function loadEnded(open) {
-  const load = async (state) => (await get(`/approvals${query({ state, asset: everything() })}`)).approvals;
-  const [refused, ...others] = await Promise.all(["refused", "awaiting-approval", "approved"].map(load));
-  const expired = others
-    .flat()
-    .filter(({ transferId }) => !transferId)
-    .filter(({ id, createdAtMillis }) => Date.now() - createdAtMillis > MAX_AGE_MILLIS && !open.some((other) => other.id === id))
-    .map((approval) => ({ ...approval, state: "expired" }));
-  return [...refused, ...expired].sort((a, b) => b.createdAtMillis - a.createdAtMillis).slice(0, MAX_ENDED);
+/** At least the newest `count` requests that were refused or withdrawn, or that have expired. */
+async function loadEnded(count) {
+  const load = async (state) => {
+    const ended = [];
+    let page = {};
+    do {
+      page = await get(`/approvals${query({ state, asset: everything(), before: page.next })}`);
+      ended.push(...page.approvals.map((approval) => ({ ...approval, state })));
+    } while (page.next && ended.length < count);
+    return ended;
+  };
+  return (await Promise.all(["refused", "expired"].map(load))).flat().sort((a, b) => b.createdAtMillis - a.createdAtMillis);
 }
 
 /** Shows requests as the rows of a list. */
@@ -71,9 +72,12 @@ export function fillRequests(list, approvals) {
 export async function approvalsView() {
   const parts = copy("view-approvals");
   const titleOf = titlesOf();
+  let shown = ENDED_PER_PAGE;
   const refresh = async () => {
     const approvals = await loadWaiting();
-    const ended = await loadEnded(approvals);
+    const loaded = await loadEnded(shown + 1);
+    const ended = loaded.slice(0, shown);
+    parts.older.hidden = loaded.length <= shown;
     await learnNames([approvals, ended]);
     for (const approval of approvals) {
       approval.wallet = await titleOf(approval.walletId);
@@ -84,6 +88,10 @@ export async function approvalsView() {
     parts.endedSection.hidden = ended.length === 0;
     fillRequests(parts.ended, ended);
   };
+  clicks(parts.older, parts.error, () => {
+    shown += ENDED_PER_PAGE;
+    return refresh();
+  });
   await refresh();
   return { root: parts.root, refresh, poll: refresh };
 }

@@ -5,6 +5,7 @@ import { announce, ask, copy, copyText, fillList, say, setOptional, setText, tim
 import { clicks, submits } from "./forms.js";
 import { labelOf } from "./names.js";
 import { addressOf } from "./place.js";
+import { findByReference, plainReference } from "./references.js";
 import { showUntilDone } from "./secret.js";
 
 export async function cardsView(id) {
@@ -76,11 +77,7 @@ export function customerView() {
       throw new Error(say("customerNumberMissing"));
     }
     madeUp ??= newReference();
-    wallet ??= await post("/wallets?customer=true", { label, reference: given || madeUp });
-    // The API answers a known reference with its wallet. A mistyped number must not open another customer's points.
-    if (wallet.label !== label) {
-      throw new Error(say("referenceTaken", wallet.label));
-    }
+    wallet ??= await signUp(label, given || madeUp, parts.lost.checked);
     if (wallet.returned && !(await ask(say("customerReturnedAsk"), say("customerReturnedHelp"), say("customerCreate")))) {
       return;
     }
@@ -93,6 +90,34 @@ export function customerView() {
     parts.form.reset();
   });
   return { root: parts.root };
+}
+
+/** Finds or creates the customer. A lost card creates nobody, because its reference may be mistyped. */
+async function signUp(label, typed, isLost) {
+  const known = await findByReference(typed);
+  if (isLost && !known) {
+    throw new Error(say("customerUnknown"));
+  }
+  // A mistyped number must not open another customer's points.
+  const requireSameName = (wallet) => {
+    if (wallet.label.normalize("NFKC") !== label.normalize("NFKC")) {
+      throw new Error(say("referenceTaken", wallet.label));
+    }
+    return wallet;
+  };
+  if (known) {
+    requireSameName(known);
+  }
+  try {
+    // A repetition completes an admission, and tells whether the customer has returned after a restore.
+    return requireSameName(await post("/wallets?customer=true", { label, reference: known?.reference ?? plainReference(typed) }));
+  } catch (failure) {
+    // An administrator cannot repeat what the desk has created, but may give that customer a card.
+    if (known && failure.code === "reference-taken") {
+      return known;
+    }
+    throw failure;
+  }
 }
 
 /** Only the reference finds a customer's points after a restore, so every customer gets one. The card shows it. */

@@ -2,6 +2,7 @@
 import { DISTINCT_NAME, explain, get, post, query } from "./api.js";
 import { announce, ask, copy, once, say } from "./dom.js";
 import { status } from "./network.js";
+import { findByReference, plainReference } from "./references.js";
 
 const WORDS_ASKED = 3;
 
@@ -31,7 +32,8 @@ async function make(parts, view) {
     parts.error.textContent = request;
     return;
   }
-  const reference = parts.reference.value.trim() || undefined;
+  const typed = parts.reference.value.trim();
+  const reference = plainReference(typed) || undefined;
   if (request.words && request.passphrase && !reference) {
     parts.error.textContent = say("passphraseNeedsReference");
     parts.reference.closest("details").open = true;
@@ -40,13 +42,23 @@ async function make(parts, view) {
   }
   let wallet;
   try {
+    const unanswered = await findUnanswered(view, request.label);
+    if (unanswered) {
+      if (await ask(say("walletMadeBefore", unanswered.label), request.words ? say("walletWordsLost") : "", say("walletOpen"))) {
+        location.hash = `#/wallets/${encodeURIComponent(unanswered.id)}`;
+      }
+      return;
+    }
     // The API answers a known reference with its wallet, which would look like a new one here.
-    const [existing] = reference ? (await get(`/wallets${query({ reference })}`)).wallets : [];
+    const existing = reference && (await findByReference(typed));
     if (existing) {
       throw new Error(say("referenceTaken", existing.label));
     }
     wallet = await post("/wallets", { ...request, reference }, DISTINCT_NAME);
   } catch (failure) {
+    if (view.attempt) {
+      view.attempt.isUnanswered ||= Boolean(failure.unsure);
+    }
     explain(parts.error, failure);
     return;
   }
@@ -60,6 +72,16 @@ async function make(parts, view) {
     announce(say("walletMade"));
     location.hash = `#/wallets/${encodeURIComponent(wallet.id)}`;
   }
+}
+
+/** The wallet that an attempt without an answer has created: one with this name that did not exist before it. */
+async function findUnanswered(view, label) {
+  const { wallets } = await get(`/wallets${query({ label })}`);
+  if (view.attempt?.isUnanswered && view.attempt.label === label) {
+    return wallets.find(({ id }) => !view.attempt.earlier.includes(id));
+  }
+  view.attempt = { label, earlier: wallets.map(({ id }) => id), isUnanswered: false };
+  return undefined;
 }
 
 /** The request, or what is missing in it. */

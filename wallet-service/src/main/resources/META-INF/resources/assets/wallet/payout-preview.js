@@ -5,6 +5,7 @@ import { feeFor } from "./fees.js";
 import { groupBy } from "./groups.js";
 import { sentence } from "./money.js";
 import { resolve, showParty } from "./names.js";
+import { exceeded, limitProblem, recipientProblem } from "./policy.js";
 
 /** Of a longer table, the preview shows this many valid lines and this many lines with problems. */
 const MAX_SHOWN = 50;
@@ -13,9 +14,9 @@ const MAX_SHOWN = 50;
 const MAX_LISTED = 20;
 
 /** Resolves names, adds fees and checks each line. Lines of 0 are skipped. The totals cover the valid lines. */
-export function checkPayout({ payments, ignored }, fees, today) {
+export function checkPayout({ payments, ignored }, choice, fees, policy) {
   const skipped = payments.filter(({ mon }) => mon === 0n);
-  const lines = payments.filter(({ mon }) => mon !== 0n).map((payment) => checkLine(payment, fees, today));
+  const lines = payments.filter(({ mon }) => mon !== 0n).map((payment) => checkLine(payment, choice, fees, policy));
   const valid = lines.filter((line) => !line.problem);
   const sum = (field) => valid.reduce((total, line) => total + (line[field] ?? 0n), 0n);
   const remarks = remarksOn(valid, skipped, ignored);
@@ -34,18 +35,27 @@ function remarksOn(valid, skipped, ignored) {
   ].filter(Boolean);
 }
 
-function checkLine(payment, fees, today) {
+function checkLine(payment, { symbol, asset }, fees, policy) {
   const { address, problem } = resolve(payment.recipient);
+  const today = asset?.today;
+  const fee = payment.fee ?? (fees && feeFor(fees, "soon", payment.memo));
   const problems = [
     payment.problem ?? (problem && say(problem)),
     payment.lastDay < today && say("lastDayWrong", dayText(today)),
+    address && !payment.problem && policyProblem(policy, address, { amount: payment.mon + (fee ?? 0n), symbol }),
   ];
   return {
     ...payment,
     recipient: address ?? payment.recipient,
-    fee: payment.fee ?? (fees && feeFor(fees, "soon", payment.memo)),
+    fee,
     problem: problems.filter(Boolean).join(" "),
   };
+}
+
+/** A payout cannot wait for an approval. */
+function policyProblem(policy, address, cost) {
+  const approvalLimit = exceeded(policy, cost, "approvalAbove");
+  return recipientProblem(policy, address) || limitProblem(policy, cost) || (approvalLimit && say("payoutNeedsApproval", approvalLimit));
 }
 
 export function showPayout(parts, { valid, wrong, amounts, fees, remarks }, symbol) {

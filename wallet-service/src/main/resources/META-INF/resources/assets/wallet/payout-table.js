@@ -21,6 +21,7 @@ const WORDS = {
   TOO_MANY_DECIMALS: "payoutTooManyDecimals",
   UNIT: "payoutUnit",
   NO_UNIT: "payoutNoUnit",
+  NO_FEE_UNIT: "payoutNoFeeUnit",
   FEE_OF_ASSET: "payoutAssetFee",
   WRONG_DAY: "payoutDayWrong",
   AMBIGUOUS_DAY: "payoutDayEither",

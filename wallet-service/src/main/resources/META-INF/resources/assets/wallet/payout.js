@@ -43,7 +43,13 @@ export async function payoutView(id, issued) {
     choice.addEventListener("change", () => choose(form));
   }
   const refresh = async () => {
-    [form.wallet, form.fees, form.held] = await Promise.all([get(path), loadFees(), loadHoldingList(path), showEarlier(parts, path)]);
+    [form.wallet, form.fees, form.held, form.policy] = await Promise.all([
+      get(path),
+      loadFees(),
+      loadHoldingList(path),
+      get(`${path}/policy`),
+      showEarlier(parts, path),
+    ]);
     parts.review.disabled = !form.fees;
   };
   await refresh();
@@ -132,7 +138,7 @@ async function preview(form) {
     setText(parts.error, table.problem);
     return null;
   }
-  const payout = checkPayout(table, choice.kind ? null : form.fees, choice.asset?.today);
+  const payout = checkPayout(table, choice, choice.kind ? null : form.fees, form.policy);
   showPayout(parts, payout, choice.symbol);
   const problem = problemOf(payout, choice, availableOf(form, choice));
   setText(parts.error, problem);

@@ -8,6 +8,7 @@ import { accountName, focusInvalid, forgiveEdits, judge, memoProblem, offerAccou
 import { amountProblem, coins, parseCoins, sentence, show } from "./money.js";
 import { labelOf, nameOf } from "./names.js";
 import { symbol } from "./network.js";
+import { exceeded, limitProblem, recipientProblem } from "./policy.js";
 import { offerRecipients, readRecipient } from "./recipients.js";
 
 const UNFINISHED = "rensa.unfinished.";
@@ -18,8 +19,7 @@ export async function sendView(id) {
   if (wallet.watchOnly) {
     throw new Error(say("watchCannotSend"));
   }
-  const [fees, policy] = await Promise.all([loadFees(), get(`/wallets/${encodeURIComponent(id)}/policy`)]);
-  const form = { id, parts, wallet, fees, policy, sendsAll: false };
+  const form = { id, parts, wallet, fees: await loadFees(), sendsAll: false };
   setText(parts.wallet, labelOf(wallet));
   parts.back.href = `#/wallets/${encodeURIComponent(id)}`;
   setText(parts.symbol, symbol() && `(${symbol()})`);
@@ -116,11 +116,13 @@ async function review(form) {
 async function read(form) {
   const { parts } = form;
   const address = await readRecipient(parts.recipient);
+  // An administrator may have changed the limits since the form was opened.
+  form.policy = await get(`/wallets/${encodeURIComponent(form.id)}/policy`);
   const mon = parseCoins(parts.amount.value);
   const fee = feeOf(form);
   const memo = parts.memo.value;
   const valid = [
-    Boolean(address),
+    Boolean(address) && judge(parts.recipient, recipientProblem(form.policy, address)),
     judge(parts.amount, sumProblem(form, mon, fee ?? 0n)),
     judge(parts.fee, fee === null ? say(...amountProblem(parts.fee.value)) : ""),
     judge(parts.memo, memoProblem(memo)),
@@ -141,7 +143,7 @@ function sumProblem(form, mon, fee) {
   const { pendingBalance } = account(form);
   return pendingBalance !== undefined && mon + fee > BigInt(pendingBalance)
     ? say("amountTooMuch", sentence(pendingBalance, symbol()))
-    : "";
+    : limitProblem(form.policy, { amount: mon + fee, symbol: symbol() });
 }
 
 function confirmation(form, order) {
@@ -156,8 +158,7 @@ function confirmation(form, order) {
   parts.from.textContent = form.wallet.label + label;
   parts.fee.textContent = sentence(order.fee, symbol());
   parts.total.textContent = sentence(order.mon + order.fee, symbol());
-  const { approvalAbove } = form.policy;
-  const waits = approvalAbove !== undefined && order.mon + order.fee > BigInt(approvalAbove);
+  const waits = exceeded(form.policy, { amount: order.mon + order.fee, symbol: symbol() }, "approvalAbove");
   parts.time.textContent = waits ? say("afterApproval") : timeFor(form.fees, order.fee, order.memo);
   parts.memoRow.hidden = !order.memo;
   parts.memo.textContent = order.memo;

@@ -1,12 +1,13 @@
 // A wallet's names, accounts and limits.
 import { isSignedIn } from "../session.js";
 import { call, DISTINCT_NAME, get, post, query } from "./api.js";
+import { loadHoldings } from "./asset/catalog.js";
 import { LIMITS, assetLimitsOf } from "./asset/limits.js";
 import { announce, ask, copy, fillList, say, setOptional, setShort, setText } from "./dom.js";
 import { clicks, submits } from "./forms.js";
-import { amountProblem, coins, parseCoins } from "./money.js";
+import { amountProblem, coins, exact, parseCoins, sentence } from "./money.js";
 import { getNamed, labelOf, learnNames, learnTexts, nameOf, resolve } from "./names.js";
-import { hasAssets, status } from "./network.js";
+import { hasAssets, status, symbol } from "./network.js";
 
 export async function settingsView(id) {
   const path = `/wallets/${encodeURIComponent(id)}`;
@@ -32,7 +33,22 @@ export async function settingsView(id) {
     await post("/received/search");
     announce(say("searchBegun"));
   });
+  clicks(parts.erase, parts.eraseError, () => erase(path));
   return { root: parts.root };
+}
+
+async function erase(path) {
+  const [wallet, { cards }, holdings] = await Promise.all([get(path), get(`${path}/cards`), loadHoldings(path)]);
+  const valid = cards.filter((card) => !card.revokedAtMillis).length;
+  const funds = [[BigInt(wallet.balance ?? 0), symbol()], ...holdings.map((holding) => [exact(holding.quantity), holding.symbol])]
+    .filter(([amount]) => amount > 0n)
+    .map(([amount, unit]) => sentence(amount, unit));
+  const warnings = [valid > 0 && say("eraseCards", valid), funds.length > 0 && say("eraseFunds", funds.join(", ")), say("eraseForGood")];
+  if (await ask(say("eraseAsk", wallet.label), warnings.filter(Boolean).join(" "), say("eraseNow"))) {
+    await call("DELETE", `${path}/name`);
+    announce(say("erased"));
+    location.hash = `#${path}`;
+  }
 }
 
 async function offerPolicy(parts, path, first) {
@@ -114,10 +130,7 @@ function policyOf(parts) {
       fields.push(`"${limit}":${mon}`);
     }
   }
-  const recipients = parts.recipients.value
-    .split("\n")
-    .flatMap((line) => resolve(line).address ?? line.split(/[\s,]+/))
-    .filter(Boolean);
+  const recipients = parts.recipients.value.split("\n").flatMap((line, index) => recipientsOf(line, index + 1));
   if (recipients.length > 0) {
     fields.push(`"recipients":${JSON.stringify(recipients)}`);
   }
@@ -125,4 +138,16 @@ function policyOf(parts) {
     fields.push(`"assets":${JSON.stringify(parts.assetLimit.read())}`);
   }
   return `{${fields.join()}}`;
+}
+
+/** A line has one name, or any number of addresses. */
+function recipientsOf(line, number) {
+  const whole = resolve(line);
+  const words = line.split(/[\s,]+/).filter(Boolean);
+  // The words of a mistyped name must not count as other people's names.
+  const addresses = whole.address ? [whole.address] : words.map((word) => (resolve(word).address === word.toLowerCase() ? word : undefined));
+  if (addresses.includes(undefined)) {
+    throw new Error(say("policyRecipientWrong", number, say(whole.problem)));
+  }
+  return addresses;
 }

@@ -37,7 +37,7 @@ export async function walletView(id) {
   offerFaucet(parts.faucet, parts.trouble, () => wallet);
   setShort(parts.address, wallet.address);
   linkToExplorer(parts.explorer, `/address/${wallet.address}`, [wallet.address]);
-  return { root: parts.root, refresh, poll: history.poll };
+  return { root: parts.root, refresh, poll: () => (parts.accountSearch.hidden ? history.poll() : refresh()) };
 }
 
 /** Counts the first page of each account's incoming holds. A failure leaves the count out. */
@@ -58,6 +58,7 @@ function offerAssets(parts, holdings, assets) {
 
 function showWallet(parts, wallet, { assets: holdings, complete }, assets) {
   parts.incomplete.hidden = complete;
+  parts.accountSearch.hidden = !wallet.searching;
   setText(parts.label, labelOf(wallet));
   setOptional(parts.kind, kindOf(wallet));
   setOptional(parts.reference, wallet.reference !== wallet.label && wallet.reference);

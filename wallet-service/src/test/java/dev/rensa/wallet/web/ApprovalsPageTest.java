@@ -67,6 +67,26 @@ class ApprovalsPageTest extends PageTestBase {
         assertThat(page.locator("[data-part=waitingSection]")).isHidden();
     }
 
+    @Test
+    void shouldShowAnEndedRequestBehindAHundredPaidOnes() {
+        String wallet = WalletSteps.wallet("Busy");
+        approvals.approve(request(wallet, "rent of March", Duration.ofDays(30)), "key:other", 0);
+        for (int number = 0; number < 100; number++) {
+            String paid = request(wallet, "paid", Duration.ofDays(20));
+            approvals.approve(paid, "key:other", 0);
+            approvals.linkTransfer(paid, paid.replace("-", ""));
+        }
+        for (int number = 0; number < 20; number++) {
+            approvals.refuse(request(wallet, "refused", Duration.ofDays(20)), "key:other", 0);
+        }
+        Page page = open("en", ColorScheme.LIGHT, DESKTOP);
+        page.navigate("/#/approvals");
+
+        button(page, "Show older").click();
+
+        assertThat(ended(page, "rent of March")).containsText("expired");
+    }
+
     private static void decide(Locator card, String part, String confirmation) {
         card.locator("[data-part=" + part + "]").click();
         card.page()
@@ -79,10 +99,11 @@ class ApprovalsPageTest extends PageTestBase {
         return page.locator("[data-part=ended] li").filter(new Locator.FilterOptions().setHasText(memo));
     }
 
-    private void request(String wallet, String memo, Duration age) {
+    private String request(String wallet, String memo, Duration age) {
+        String id = UUID.randomUUID().toString();
         approvals.add(
                 new Approval(
-                        UUID.randomUUID().toString(),
+                        id,
                         FakeChain.development().network().toHex(),
                         wallet,
                         "{\"recipient\":\"" + LANDLORD + "\",\"coins\":\"5\",\"memo\":\"" + memo + "\"}",
@@ -97,5 +118,6 @@ class ApprovalsPageTest extends PageTestBase {
                         false,
                         null),
                 0);
+        return id;
     }
 }

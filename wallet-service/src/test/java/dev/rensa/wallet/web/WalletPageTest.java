@@ -8,6 +8,7 @@ import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Route;
 import com.microsoft.playwright.options.AriaRole;
 import com.microsoft.playwright.options.ColorScheme;
+import dev.rensa.fixture.Patience;
 import dev.rensa.protocol.address.Address;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.wallet.fixture.Chromium;
@@ -397,8 +398,8 @@ class WalletPageTest extends PageTestBase {
         assertThat(page.locator("h1 .chip")).hasText("being cancelled");
         assertThat(button(page, "Cancel payment")).isHidden();
 
-        await().until(() -> chain.waiting().stream().anyMatch(it -> it.fee().mon() > 100_000));
-        await().pollInSameThread().until(() -> {
+        Patience.await().until(() -> chain.waiting().stream().anyMatch(it -> it.fee().mon() > 100_000));
+        await().atMost(Patience.BOUND).pollInSameThread().until(() -> {
             chain.mine();
             return page.locator("h1 .chip").textContent().equals("cancelled");
         });

@@ -1,10 +1,18 @@
 package dev.rensa.wallet.api.common;
 
 import dev.rensa.protocol.asset.AssetDefinition;
+import dev.rensa.protocol.asset.AssetFlag;
 import dev.rensa.wallet.access.Till;
 
 /** An asset of a till, with the daily limits as quantities. */
-public record TillAssetView(String asset, String symbol, String name, int decimals, String maxCharge, String maxEarn) {
+public record TillAssetView(
+        String asset,
+        String symbol,
+        String name,
+        int decimals,
+        String maxCharge,
+        String maxEarn,
+        boolean controllable) {
 
     public static TillAssetView of(Till.Allowance allowance) {
         AssetDefinition asset = allowance.definition();
@@ -14,6 +22,7 @@ public record TillAssetView(String asset, String symbol, String name, int decima
                 asset.name(),
                 asset.decimals(),
                 asset.toQuantity(allowance.maxCharge()),
-                asset.toQuantity(allowance.maxEarn()));
+                asset.toQuantity(allowance.maxEarn()),
+                asset.is(AssetFlag.CONTROLLABLE));
     }
 }

@@ -4,6 +4,7 @@ import static dev.rensa.wallet.transfer.recovery.RecoveryNeed.COMPLETE_HISTORY;
 import static dev.rensa.wallet.transfer.recovery.RecoveryNeed.NEXT_NONCE;
 import static dev.rensa.wallet.transfer.recovery.RecoveryNeed.REFUSAL;
 
+import dev.rensa.service.http.ProblemException;
 import dev.rensa.wallet.api.caller.Caller;
 import dev.rensa.wallet.api.common.AssetLookup;
 import dev.rensa.wallet.api.common.BookInputs;
@@ -85,14 +86,21 @@ public class ApprovalResource {
     @RecoveryNeeds({})
     public PaymentViews.ApprovalList listApprovals(
             @QueryParam("state")
-                    @Pattern(regexp = Approval.APPROVED + "|" + Approval.WAITING + "|" + Approval.REFUSED)
-                    @Schema(description = "Filter by state")
+                    @Pattern(
+                            regexp = Approval.APPROVED + "|" + Approval.WAITING + "|" + Approval.REFUSED + "|"
+                                    + Approvals.EXPIRED)
+                    @Schema(
+                            description =
+                                    "Filter by state. `expired` selects those that were still open after 7 days, which keep their last `state`")
                     @Nullable
                     String state,
             @QueryParam("asset") @AssetLookup.ListedAssets @Nullable String asset,
             @QueryParam("before") @IdCursor @Nullable String before,
             @QueryParam("limit") @DefaultValue("100") @PageLimit int limit,
             @QueryParam("idempotencyKey") @BookInputs.ByRequestKey @Nullable String idempotencyKey) {
+        if (idempotencyKey != null && Approvals.EXPIRED.equals(state)) {
+            throw ProblemException.malformed("`state=expired` cannot be combined with `idempotencyKey`");
+        }
         List<String> wallets = caller.scope().sorted();
         AssetChoice choice = idempotencyKey != null && asset == null ? AssetChoice.EVERYTHING : assets.choice(asset);
         BoundedPage<Approval> page = BoundedPage.read(

@@ -64,7 +64,8 @@ public final class WalletPresenter {
                         .orElse(null),
                 balanceProblem,
                 accounts,
-                held);
+                held,
+                null);
     }
 
     WalletViews.WalletView walletWithoutBalance(Wallet wallet, String problem) {

@@ -155,11 +155,12 @@ public class WalletResource {
 
     @GET
     @Compressed
-    @RolesAllowed("reader")
+    @RolesAllowed({"reader", "enroller"})
     @Operation(
             summary = "Lists wallets, oldest first",
             description = "With `q`, labels that begin with it come first, then such references, then the other"
-                    + " matches. `after` is fast on every page, while `offset` reads what it skips.")
+                    + " matches. `after` is fast on every page, while `offset` reads what it skips."
+                    + " An enroller must give only `reference`, and finds only a wallet that is open to enrollers.")
     @RecoveryNeeds({})
     public WalletViews.WalletPage listWallets(
             @QueryParam("offset")
@@ -183,6 +184,12 @@ public class WalletResource {
                             minLength = 1)
                     @Nullable
                     String q) {
+        if (!caller.has(Role.READER)) {
+            if (reference == null || label != null || q != null || after != null || offset > 0) {
+                throw new ProblemException(WalletProblem.ROLE_MISSING, "an enroller may only look up one `reference`");
+            }
+            return servedCustomer(reference);
+        }
         if (q != null && offset > 0) {
             throw ProblemException.malformed("`q` cannot be combined with `offset`: use `after`");
         }
@@ -199,6 +206,16 @@ public class WalletResource {
                 page.size() < limit ? null : page.getLast().id().value());
     }
 
+    /** It shows what a repeated creation shows, but a mistyped reference creates nobody. */
+    private WalletViews.WalletPage servedCustomer(String reference) {
+        return new WalletViews.WalletPage(
+                wallets.list(WalletQuery.ofReference(reference)).stream()
+                        .filter(wallet -> customers.isOpenToEnrollers(wallet.id()))
+                        .map(wallet -> presenter.wallet(wallet, (String) null))
+                        .toList(),
+                null);
+    }
+
     @GET
     @Compressed
     @RolesAllowed("reader")
@@ -208,7 +225,13 @@ public class WalletResource {
     @APIResponse(responseCode = "404", description = "unknown-wallet")
     @RecoveryNeeds({})
     public WalletViews.WalletView getWallet(@PathParam("id") String id) {
-        Wallet wallet = lookup.wallet(id);
+        // Read first, because the search adds the accounts before it ends.
+        boolean isSearching = received.unsearchedWallets().contains(new WalletId(id));
+        WalletViews.WalletView view = withBalance(lookup.wallet(id));
+        return isSearching ? view.asSearching() : view;
+    }
+
+    private WalletViews.WalletView withBalance(Wallet wallet) {
         try {
             List<PublicKey> keys = wallet.accounts().stream().map(Account::key).toList();
             return presenter.wallet(wallet, accounts.getAll(keys), holds.sums(keys));
@@ -249,6 +272,7 @@ public class WalletResource {
             responseDescription = "The wallet, with a label made from its id")
     @APIResponse(responseCode = "204", description = "With `force`: no wallet has this id, and none will get it")
     @APIResponse(responseCode = "404", description = "unknown-wallet")
+    @APIResponse(responseCode = "409", description = "not-a-customer, while a till's key sells for this wallet")
     @RecoveryNeeds({})
     public Response eraseWalletName(
             @PathParam("id") String id,
@@ -261,6 +285,12 @@ public class WalletResource {
         WalletId wallet = force && WALLET_ID.matcher(id).matches()
                 ? new WalletId(id)
                 : lookup.wallet(id).id();
+        // A restore can revive the keys of a shop whose erasure is repeated.
+        if (!force && wallets.find(wallet).filter(customers::hasTill).isPresent()) {
+            throw new ProblemException(
+                    WalletProblem.NOT_A_CUSTOMER,
+                    "this wallet is a shop, and its tills show its name. If the shop has closed, revoke their keys first");
+        }
         audit.apply(caller.actor(), "wallet-name-erased", "wallet " + wallet, () -> {
             wallets.eraseName(wallet);
             customers.revokeCards(wallet);

@@ -26,9 +26,18 @@ public final class WalletViews {
             @Nullable Long pendingBalance,
             @Nullable String balanceProblem,
             List<WalletAccountView> accounts,
-            @Nullable Long held) {
+            @Nullable Long held,
+            @Nullable Boolean searching) {
 
         public WalletView asReturned() {
+            return with(true, searching);
+        }
+
+        WalletView asSearching() {
+            return with(returned, true);
+        }
+
+        private WalletView with(@Nullable Boolean isReturned, @Nullable Boolean isSearching) {
             return new WalletView(
                     id,
                     label,
@@ -37,13 +46,14 @@ public final class WalletViews {
                     watchOnly,
                     address,
                     mnemonic,
-                    true,
+                    isReturned,
                     balance,
                     coins,
                     pendingBalance,
                     balanceProblem,
                     accounts,
-                    held);
+                    held,
+                    isSearching);
         }
 
         @Override

@@ -14,6 +14,7 @@ import dev.rensa.wallet.node.Nodes;
 import dev.rensa.wallet.shop.api.SaleViews.Figure;
 import dev.rensa.wallet.shop.card.Card;
 import dev.rensa.wallet.shop.card.CardCode;
+import dev.rensa.wallet.shop.sale.RefundStore;
 import dev.rensa.wallet.shop.sale.Sale;
 import dev.rensa.wallet.shop.sale.SaleRefund;
 import dev.rensa.wallet.shop.sale.SaleStore;
@@ -42,14 +43,23 @@ final class CardPresenter {
     private final Assets assets;
     private final WalletStore wallets;
     private final SaleStore sales;
+    private final RefundStore refunds;
     private final KeyRing ring;
     private final Nodes nodes;
     private final CardEntries entries;
 
-    CardPresenter(Assets assets, WalletStore wallets, SaleStore sales, KeyRing ring, Nodes nodes, CardEntries entries) {
+    CardPresenter(
+            Assets assets,
+            WalletStore wallets,
+            SaleStore sales,
+            RefundStore refunds,
+            KeyRing ring,
+            Nodes nodes,
+            CardEntries entries) {
         this.assets = assets;
         this.wallets = wallets;
         this.sales = sales;
+        this.refunds = refunds;
         this.ring = ring;
         this.nodes = nodes;
         this.entries = entries;
@@ -61,6 +71,7 @@ final class CardPresenter {
         NavigableMap<Day, Long> lots = Assets.unexpired(view, id);
         long units = lots.values().stream().mapToLong(Long::longValue).sum();
         Map.Entry<Day, Long> next = lots.headMap(Day.NEVER, false).firstEntry();
+        long owed = owed(new RefundStore.Holding(nodes.requireNetwork().hash(), id, holder));
         return new CardViews.CardBalance(
                 id.toHex(),
                 asset.symbol(),
@@ -72,7 +83,20 @@ final class CardPresenter {
                 next == null
                         ? null
                         : new CardViews.NextExpiry(
-                                next.getKey().toString(), next.getValue(), asset.toQuantity(next.getValue())));
+                                next.getKey().toString(), next.getValue(), asset.toQuantity(next.getValue())),
+                owed == 0 ? null : Figure.of(asset, owed));
+    }
+
+    /** A card without a debt costs one look-up. */
+    private long owed(RefundStore.Holding holding) {
+        if (refunds.wakes(holding).isEmpty()) {
+            return 0;
+        }
+        return refunds.refunds(holding).entrySet().stream()
+                .filter(sale -> sale.getValue().stream().anyMatch(refund -> refund.owed() > 0))
+                .flatMap(sale -> sales.find(sale.getKey()).stream())
+                .mapToLong(Sale::owed)
+                .sum();
     }
 
     CardViews.CardPage page(Card card, CardCode code) {

@@ -72,7 +72,8 @@ public final class CardViews {
             long amount,
             String quantity,
             boolean frozen,
-            @Nullable NextExpiry expiresNext) {}
+            @Nullable NextExpiry expiresNext,
+            SaleViews.@Nullable Figure owed) {}
 
     /** The lot that expires first. */
     public record NextExpiry(String lastDay, long amount, String quantity) {}

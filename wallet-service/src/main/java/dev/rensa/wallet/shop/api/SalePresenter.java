@@ -56,7 +56,8 @@ final class SalePresenter {
                 day.asset().symbol(),
                 totals(day.asset(), page.totals()),
                 views,
-                views.size() < limit ? null : views.getLast().order());
+                views.size() < limit ? null : views.getLast().order(),
+                recovering ? true : null);
     }
 
     SaleViews.SaleView sale(Sale sale, boolean repeated) {

@@ -108,7 +108,8 @@ public final class SaleViews {
             String symbol,
             SaleTotals totals,
             List<SaleView> sales,
-            @Nullable String next) {}
+            @Nullable String next,
+            @Nullable Boolean recovering) {}
 
     /** The freeze of an account, and the reclaims that empty it. */
     @JsonInclude(JsonInclude.Include.NON_NULL)

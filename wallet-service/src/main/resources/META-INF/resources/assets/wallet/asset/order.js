@@ -4,9 +4,12 @@ import { deliveryOf, follow } from "../delivery.js";
 import { copy, decide, say, setOptional, setText } from "../dom.js";
 import { fillFacts, textFact } from "../facts.js";
 import { judge } from "../forms.js";
-import { coins, isEither, meaningsOf, parseQuantity, sentence, showAll } from "../money.js";
+import { coins, exact, isEither, meaningsOf, parseQuantity, sentence, showAll } from "../money.js";
 import { status, symbol } from "../network.js";
+import { approvalFacts } from "../policy.js";
 import { sizesOf, summaryOf } from "./operations.js";
+
+const PAYING = ["issue", "transfer", "redeem"];
 
 /** The decimal text in a field, or undefined after marking the field as invalid. */
 export function readQuantity(field, definition, available) {
@@ -51,7 +54,9 @@ export function orderOf(parts, place) {
   return async (order) => {
     const { walletId, account, memo, operations } = order;
     const shown = operations.map((operation) => ({ ...operation, symbol: operation.asset ?? operation.definition.symbol }));
-    if (await decide(confirmation(order, shown))) {
+    const costs = shown.filter(({ kind }) => PAYING.includes(kind)).map(({ quantity, symbol }) => ({ amount: exact(quantity), symbol }));
+    const facts = [...order.facts, ...(await approvalFacts(walletId, costs))];
+    if (parts.form.isConnected && (await decide(confirmation({ ...order, facts }, shown)))) {
       await deliver({ walletId, body: { account, memo, operations }, summary: summaryOf(shown) });
     }
   };

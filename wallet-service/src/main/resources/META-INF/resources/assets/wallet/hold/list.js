@@ -50,8 +50,12 @@ export async function holdsView(id, direction = "incoming") {
   const directions = /** @type {RadioNodeList} */ (parts.choice.elements.namedItem("direction"));
   directions.value = direction;
 
+  if (direction === "outgoing" && wallet.held && wallet.accounts.length > 1) {
+    parts.account.value = String(await findReserving(path, wallet));
+  }
+
   /** @type {Selection} */
-  let selection = { filter: { direction, account: "0", asset: "", counterparty: "" }, cursors: [] };
+  let selection = { filter: { direction, account: parts.account.value, asset: "", counterparty: "" }, cursors: [] };
   const refresh = async () => {
     const asked = selection;
     const page = await getNamed(`${path}/holds${query({ ...asked.filter, after: asked.cursors.at(-1), limit: PAGE })}`);
@@ -84,6 +88,24 @@ export async function holdsView(id, direction = "incoming") {
   clicks(parts.previous, parts.error, () => select(selection.filter, selection.cursors.slice(0, -1)));
   await refresh();
   return { root: parts.root, refresh };
+}
+
+/**
+ * The index of the first account that has coins on hold. The wallet's page shows only the sum of all accounts.
+ *
+ * @param {string} path
+ * @param {Schemas["WalletView"]} wallet
+ */
+async function findReserving(path, { accounts }) {
+  for (const { index } of accounts) {
+    const { holds } = await get(
+      `${path}/holds${query({ direction: "outgoing", account: index, asset: "coins", limit: 1 })}`,
+    );
+    if (holds.length > 0) {
+      return index;
+    }
+  }
+  return accounts[0]?.index;
 }
 
 /**

@@ -7,8 +7,9 @@ import { copy, decide, say, setText } from "../dom.js";
 import { fillFacts, textFact } from "../facts.js";
 import { learnNames, partyOf } from "../names.js";
 import { hasHolds } from "../network.js";
+import { approvalFacts } from "../policy.js";
 import { holdSummary } from "./operations.js";
-import { dealFacts, memoFacts, recordFacts } from "./terms.js";
+import { amountOf, dealFacts, memoFacts, recordFacts, unitOf } from "./terms.js";
 
 /**
  * @import { components } from "wallet-api"
@@ -48,17 +49,18 @@ export function requireHolds() {
  * Returns a function that asks for confirmation and then posts a body to a path.
  *
  * @param {OrderParts} parts
+ * @param {string} walletId
  * @param {string} place names the form, for a request that got no answer
  * @returns {(operation: Operation, path: string, body: Body) => Promise<void>}
  */
-export function holdOrderOf(parts, place) {
+export function holdOrderOf(parts, walletId, place) {
   const deliver = deliveryOf(parts, `rensa.unfinished-hold.${place}`, {
     send: (/** @type {Request} */ { path, body }, /** @type {object} */ headers) => post(path, body, headers),
     describe: (/** @type {Request} */ { summary }) => setText(parts.unfinishedSum, summary),
     done: follow,
   });
   return async (operation, path, body) => {
-    const dialog = await confirmation(operation);
+    const dialog = await confirmation(walletId, operation);
     // The person may have left the view while the dialog's facts were loading.
     if (parts.form.isConnected && (await decide(dialog))) {
       await deliver({ path, body, summary: holdSummary(operation) });
@@ -66,8 +68,13 @@ export function holdOrderOf(parts, place) {
   };
 }
 
-/** @param {Operation} operation */
-async function confirmation({ kind, hold, taken }) {
+/**
+ * @param {string} walletId
+ * @param {Operation} operation
+ */
+async function confirmation(walletId, { kind, hold, taken }) {
+  const paid = { hold: hold.held, take: hold.price, release: undefined }[kind];
+  const approval = await approvalFacts(walletId, paid ? [{ amount: amountOf(paid), symbol: unitOf(paid) }] : []);
   const [title, help, yes] = WORDS[kind][hold.price ? 1 : 0];
   const facts =
     kind === "release"
@@ -78,7 +85,7 @@ async function confirmation({ kind, hold, taken }) {
   setText(dialog.title, say(title));
   setText(dialog.help, say(help));
   setText(dialog.yes, say(yes));
-  fillFacts(dialog.facts, [...facts, ...memoFacts(hold), ...feeFacts()]);
+  fillFacts(dialog.facts, [...facts, ...memoFacts(hold), ...feeFacts(), ...approval]);
   return dialog;
 }
 

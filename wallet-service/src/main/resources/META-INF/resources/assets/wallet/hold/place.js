@@ -61,7 +61,7 @@ export async function placeView(id, purpose) {
   offerPrice(form);
   forgiveEdits(parts.form);
   // Both purposes share one place, so that a request without an answer also blocks the other form.
-  const order = holdOrderOf(parts, id);
+  const order = holdOrderOf(parts, id, id);
   submits(parts.form, parts.error, () => review(form, isOffer, order));
   const refresh = async () => {
     Object.assign(form, await load(path));

@@ -38,7 +38,7 @@ export async function holdView(id, holdId) {
   parts.back.href = `#${path}`;
   parts.list.href = `#${path}/holds`;
   // A take whose answer was lost has ended the hold. Its retry must be offered all the same.
-  const order = holdOrderOf(parts, `${id}.${holdId}`);
+  const order = holdOrderOf(parts, id, `${id}.${holdId}`);
   let isFilled = false;
   const showHold = async (/** @type {Hold | undefined} */ hold) => {
     parts.ended.hidden = Boolean(hold);

@@ -1,0 +1,383 @@
+package dev.rensa.wallet.web;
+
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static dev.rensa.wallet.fixture.AssetSteps.carryOut;
+import static dev.rensa.wallet.fixture.AssetSteps.move;
+import static io.restassured.RestAssured.given;
+import static io.restassured.RestAssured.when;
+import static org.hamcrest.Matchers.empty;
+import static org.hamcrest.Matchers.equalTo;
+import static org.hamcrest.Matchers.hasSize;
+import static org.hamcrest.Matchers.notNullValue;
+
+import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.Page;
+import com.microsoft.playwright.Route;
+import com.microsoft.playwright.options.AriaRole;
+import com.microsoft.playwright.options.ColorScheme;
+import dev.rensa.protocol.address.Address;
+import dev.rensa.wallet.fixture.AssetSteps;
+import dev.rensa.wallet.fixture.Chromium;
+import dev.rensa.wallet.fixture.FakeNetwork;
+import dev.rensa.wallet.fixture.GuardedSettings;
+import dev.rensa.wallet.fixture.Rounds;
+import dev.rensa.wallet.fixture.WalletSteps;
+import io.quarkus.test.common.WithTestResource;
+import io.quarkus.test.junit.QuarkusTest;
+import io.restassured.RestAssured;
+import io.restassured.http.ContentType;
+import io.restassured.path.json.JsonPath;
+import io.restassured.response.ValidatableResponse;
+import io.restassured.specification.RequestSpecification;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** What desk, office, till and card say and store when something unusual happens. The browser is in Tokyo. */
+@QuarkusTest
+@WithTestResource(FakeNetwork.class)
+@WithTestResource(GuardedSettings.class)
+class ShopPageTest extends PageTestBase {
+
+    private static final String KEY_HEADER = "X-Rensa-Api-Key";
+
+    private final String points = AssetSteps.freshSymbol();
+    private final ScheduledExecutorService miner = Executors.newSingleThreadScheduledExecutor();
+    private final List<Page> tills = new ArrayList<>();
+    private String shop;
+    private String tillKey;
+    private JsonPath card;
+
+    @Override
+    @BeforeEach
+    void startBrowser() {
+        RestAssured.replaceFiltersWith((request, response, next) -> {
+            if (!request.getHeaders().hasHeaderWithName(KEY_HEADER)) {
+                request.header(KEY_HEADER, GuardedSettings.ADMIN_KEY);
+            }
+            return next.next(request, response);
+        });
+        super.startBrowser();
+    }
+
+    @AfterEach
+    void stopMining() {
+        miner.close();
+        // The tests share a browser, in which a till keeps its key.
+        tills.stream().filter(till -> !till.isClosed()).forEach(till -> till.evaluate("localStorage.clear()"));
+        RestAssured.replaceFiltersWith(List.of());
+    }
+
+    @Test
+    void shouldStoreNobodyForALostCardWithAMistypedReference() {
+        String key = key("enroller");
+        String customer = enrolAtTheDesk(key, points + "-3001");
+        Page desk = signIn(key, "/new/customer");
+
+        signUp(desk, points + "-3010", true);
+
+        assertThat(desk.locator("form [data-part=error]")).containsText("nothing was changed");
+        withReference(points + "-3010").body("wallets", empty());
+        signUp(desk, points + "ー３００１", true);
+        assertThat(desk.locator("dialog.new-card")).isVisible();
+        cardsOf(customer).body("cards[1].revokedAtMillis", notNullValue());
+        expectConsoleError("Failed to load resource");
+    }
+
+    @Test
+    void shouldTakeAReferenceInEitherWidthForOneCustomer() {
+        String wide = customer("４７１１００");
+        Page office = signIn(GuardedSettings.ADMIN_KEY, "/new/customer");
+
+        for (String typed : List.of("471100", "４７１１０１", "471101")) {
+            signUp(office, typed, false);
+            button(office, "Done").click();
+            assertThat(office.locator("#customer-label")).isEmpty();
+        }
+
+        cardsOf(wide).body("cards", hasSize(1));
+        cardsOf(withReference("471101").extract().path("wallets[0].id")).body("cards", hasSize(2));
+        expectConsoleError("Failed to load resource");
+    }
+
+    @Test
+    void shouldLetAnAdministratorReplaceTheCardOfACustomerOfTheDesk() {
+        String customer = enrolAtTheDesk(key("enroller"), points);
+        Page office = signIn(GuardedSettings.ADMIN_KEY, "/new/customer");
+
+        signUp(office, points, true);
+
+        assertThat(office.locator("dialog.new-card")).isVisible();
+        cardsOf(customer).body("cards[1].revokedAtMillis", notNullValue());
+        expectConsoleError("Failed to load resource");
+    }
+
+    @Test
+    void shouldEraseACustomerAfterAWarningButNoShop() {
+        openTheShop(true);
+        Page office = signIn(GuardedSettings.ADMIN_KEY, "/wallets/" + card.getString("walletId") + "/settings");
+
+        button(office, "Erase").click();
+        Locator dialog = office.getByRole(AriaRole.DIALOG);
+        assertThat(dialog).containsText("1 card stops working immediately. The wallet still has 100 " + points);
+        dialog.locator("[data-part=yes]").click();
+
+        assertThat(heading(office)).containsText("erased-");
+        cardsOf(card.getString("walletId")).body("cards[0].revokedAtMillis", notNullValue());
+
+        office.navigate("/#/wallets/" + shop + "/settings");
+        assertThat(office.locator("#settings-label")).hasValue("Shop of " + points);
+        button(office, "Erase").click();
+        dialog.locator("[data-part=yes]").click();
+
+        assertThat(office.locator("[data-part=eraseError]")).containsText("is a shop");
+        Chromium.requireAccessible(office);
+        when().get("/wallets/" + shop).then().body("label", equalTo("Shop of " + points));
+        expectConsoleError("Failed to load resource");
+    }
+
+    @Test
+    void shouldKeepTheAccountOfAnErasedCustomerOnlyInTheImportThatHasPaidIt() {
+        openTheShop(true);
+        String stays = customer(points + "-1");
+        String leaves = customer(points + "-2");
+        String line = "{'recipient':'%s','quantity':'7'}";
+        String body = "{'asset':'" + points + "',%s,'lines':[" + line + "," + line + "]}";
+        json(body.formatted("'kind':'issue'", WalletSteps.address(stays), WalletSteps.address(leaves)))
+                .header("Idempotency-Key", "first")
+                .post("/wallets/" + shop + "/payouts")
+                .then()
+                .statusCode(202);
+        for (String erased : List.of(leaves, customer(points + "-3"))) {
+            when().delete("/wallets/" + erased + "/name").then().statusCode(200);
+        }
+        String table = body.formatted("'withoutBalance':['" + points + "-3']", points + "-1", points + "-2");
+
+        trial("second", table)
+                .body("erased.reference", equalTo(List.of(points + "-2", points + "-3")))
+                .body("erased.findAll { it.address }", empty());
+        enrolAtTheDesk(key("enroller"), points + "-2");
+        trial("first", table)
+                .body("repeated", equalTo(true))
+                .body("erased[0].address", equalTo(WalletSteps.address(leaves)));
+    }
+
+    @Test
+    void shouldTellASpenderWhoMayChangeLimits() {
+        Page page = signIn(key("spender"), "/wallets/" + WalletSteps.wallet(points) + "/settings");
+
+        page.locator("#policy-transfer").fill("2");
+        button(page, "Save").last().click();
+
+        assertThat(page.locator("[data-part=policyError]"))
+                .hasText("Your role does not allow this. Ask an administrator.");
+        expectConsoleError("Failed to load resource");
+    }
+
+    @Test
+    void shouldShowTheDebtOfACardThatNewPointsPay() {
+        openTheShop(true);
+        sell("earns", "'earnQuantity':'95'");
+        sell("spends", "'quantity':'195'");
+        undoAsOwner("earns");
+        Page till = openTheTill();
+
+        till.keyboard().type(card.getString("code") + "\n");
+        assertThat(till.locator(".entry")).containsText("The card owes 95 " + points);
+        till.locator("#till-earn").fill("30");
+        button(till, "Give 30 " + points).click();
+
+        assertThat(till.locator(".answer")).containsText("The card owed 95 " + points);
+        Page phone = open("ja", ColorScheme.LIGHT, PHONE);
+        phone.navigate("/" + card.getString("link"));
+        assertThat(phone.locator(".pass")).containsText("65 " + points + " の未回収分");
+        Chromium.requireAccessible(phone);
+        button(till, "Next customer").click();
+    }
+
+    @Test
+    void shouldNotPromiseToTakeBackPointsNorCallAnEarlierRefundNew() {
+        openTheShop(false);
+        sell("lunch", "'quantity':'20','earnQuantity':'2'");
+        Page till = openTheTill();
+        till.locator(".sales li").getByRole(AriaRole.BUTTON).click();
+        assertThat(till.locator(".entry")).containsText("The customer keeps them");
+        undoAsOwner("lunch");
+
+        button(till, "Undo the sale").click();
+
+        assertThat(till.locator(".answer h2")).hasText("Already refunded");
+        button(till, "Next customer").click();
+    }
+
+    @Test
+    void shouldExplainTheDateAndTheTotalsOfADay() {
+        openTheShop(true);
+        sell("lunch", "'quantity':'20'");
+        undoAsOwner("lunch");
+        Page till = openTheTill();
+        assertThat(till.locator("[data-part=zone]")).containsText(Pattern.compile("9:00.*9:00.*Asia/Tokyo"));
+        assertThat(till.locator("[data-part=otherRefunds]")).isHidden();
+        assertThat(till.locator("[data-part=recovering]")).isHidden();
+
+        // A later day has the refund in its totals, but does not list the sale.
+        changeDays(till, day -> day.replaceFirst("\"sales\":\\[.*]", "\"sales\":[],\"recovering\":true"));
+
+        assertThat(till.locator("[data-part=otherRefunds]")).isVisible();
+        assertThat(till.locator("[data-part=recovering]")).isVisible();
+        Chromium.requireAccessible(till);
+    }
+
+    @Test
+    void shouldGiveOneInstructionWhileNoNodeAnswers() {
+        openTheShop(true);
+        Page till = openTheTill();
+        till.route(
+                "**/sales",
+                route -> route.fulfill(new Route.FulfillOptions()
+                        .setStatus(503)
+                        .setBody("{\"code\":\"no-node\",\"detail\":\"http://node-1 is down: try again\"}")));
+        till.keyboard().type(card.getString("code") + "\n");
+        till.getByLabel("Spend").fill("5");
+        button(till, "Charge 5 " + points).click();
+
+        assertThat(till.locator(".answer")).containsText("Do not enter it again");
+        assertThat(till.locator(".answer .cause")).hasText("The wallet cannot reach the network at the moment.");
+
+        till.unroute("**/sales");
+        assertThat(till.locator(".answer h2")).hasText("Paid");
+        button(till, "Next customer").click();
+        expectConsoleError("Failed to load resource");
+    }
+
+    private static void changeDays(Page till, UnaryOperator<String> change) {
+        till.route(Pattern.compile("/sales\\?"), route -> {
+            var answer = route.fetch();
+            route.fulfill(new Route.FulfillOptions().setResponse(answer).setBody(change.apply(answer.text())));
+        });
+        till.reload();
+    }
+
+    /** A shop that issues its own points, whose days follow UTC, and a card with 100 of them. */
+    private void openTheShop(boolean isControllable) {
+        shop = WalletSteps.wallet("Shop of " + points);
+        String customer = customer(points);
+        chain.fund(Address.parse(WalletSteps.address(shop), "rns").key(), 500_000_000);
+        AssetSteps.mineUntil(chain, "/wallets/" + shop, "balance", 500_000_000);
+        carryOut(
+                shop,
+                chain,
+                "{'kind':'define','definition':{'symbol':'%s','controllable':%s},'validity':{'days':90}}"
+                        .formatted(points, isControllable),
+                move("issue", "100", points, WalletSteps.address(customer)));
+        card = when().post("/wallets/" + customer + "/cards").jsonPath();
+        tillKey =
+                json("{'name':'till %s','role':'till','shop':'%s','assets':[{'asset':'%1$s','maxCharge':'999','maxEarn':'999'}]}"
+                                .formatted(points, shop))
+                        .post("/keys")
+                        .path("secret");
+        Runnable mine = () -> {
+            if (chain.mempoolSize() > 0) {
+                chain.mine(FakeNetwork.CONFIRMATIONS);
+            }
+        };
+        var _ = miner.scheduleWithFixedDelay(mine, 0, 20, TimeUnit.MILLISECONDS);
+    }
+
+    private Page openTheTill() {
+        Page till = open("en", ColorScheme.LIGHT, DESKTOP);
+        tills.add(till);
+        till.navigate("/till");
+        enterKey(till, tillKey);
+        assertThat(till.locator(".waiting")).isVisible();
+        return till;
+    }
+
+    private void sell(String order, String amounts) {
+        json("{'order':'%s','card':'%s',%s}".formatted(order, card.getString("code"), amounts))
+                .header(KEY_HEADER, tillKey)
+                .post("/sales")
+                .then()
+                .statusCode(202);
+        Rounds.await().until(() -> {
+            JsonPath sale = sale(order);
+            return "final".equals(sale.getString("state")) && !"pending".equals(sale.getString("earnState"));
+        });
+    }
+
+    private void undoAsOwner(String order) {
+        json("{}").post("/sales/" + order + "/refunds?shop=" + shop).then().statusCode(202);
+        Rounds.await().until(() -> "final".equals(sale(order).getString("refunds[0].state")));
+    }
+
+    private JsonPath sale(String order) {
+        return when().get("/sales/" + order + "?shop=" + shop).jsonPath();
+    }
+
+    private ValidatableResponse trial(String key, String table) {
+        return json(table)
+                .header("Idempotency-Key", key)
+                .post("/wallets/" + shop + "/trials/payouts")
+                .then()
+                .statusCode(200);
+    }
+
+    private String key(String role) {
+        return json("{'name':'%s %s','role':'%1$s'}".formatted(role, points))
+                .post("/keys")
+                .path("secret");
+    }
+
+    private static String customer(String reference) {
+        return json("{'label':'Mio','reference':'%s'}".formatted(reference))
+                .post("/wallets?customer=true")
+                .path("id");
+    }
+
+    private static String enrolAtTheDesk(String key, String reference) {
+        String id = json("{'label':'Mio','reference':'%s'}".formatted(reference))
+                .header(KEY_HEADER, key)
+                .post("/wallets")
+                .path("id");
+        when().post("/wallets/" + id + "/cards").then().statusCode(201);
+        return id;
+    }
+
+    private static void signUp(Page page, String reference, boolean isLost) {
+        page.locator("#customer-label").fill("Mio");
+        page.locator("#customer-reference").fill(reference);
+        page.getByLabel("has lost a card").setChecked(isLost);
+        button(page, "Create the card").click();
+    }
+
+    private static Page signIn(String key, String path) {
+        Page page = open("en", ColorScheme.LIGHT, DESKTOP);
+        page.navigate("/#" + path);
+        enterKey(page, key);
+        return page;
+    }
+
+    private static void enterKey(Page page, String key) {
+        page.getByLabel("API key", new Page.GetByLabelOptions().setExact(true)).fill(key);
+        page.keyboard().press("Enter");
+    }
+
+    private static ValidatableResponse withReference(String reference) {
+        return given().queryParam("reference", reference).get("/wallets").then();
+    }
+
+    private static ValidatableResponse cardsOf(String wallet) {
+        return when().get("/wallets/" + wallet + "/cards").then();
+    }
+
+    private static RequestSpecification json(String body) {
+        return given().contentType(ContentType.JSON.withCharset("UTF-8")).body(body.replace('\'', '"'));
+    }
+}
