@@ -29,6 +29,7 @@ import io.restassured.http.ContentType;
 import io.restassured.path.json.JsonPath;
 import io.restassured.response.ValidatableResponse;
 import io.restassured.specification.RequestSpecification;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Executors;
@@ -378,6 +379,6 @@ class ShopPageTest extends PageTestBase {
     }
 
     private static RequestSpecification json(String body) {
-        return given().contentType(ContentType.JSON.withCharset("UTF-8")).body(body.replace('\'', '"'));
+        return given().contentType(ContentType.JSON.withCharset(StandardCharsets.UTF_8)).body(body.replace('\'', '"'));
     }
 }
