@@ -379,6 +379,7 @@ class ShopPageTest extends PageTestBase {
     }
 
     private static RequestSpecification json(String body) {
-        return given().contentType(ContentType.JSON.withCharset(StandardCharsets.UTF_8)).body(body.replace('\'', '"'));
+        return given().contentType(ContentType.JSON.withCharset(StandardCharsets.UTF_8))
+                .body(body.replace('\'', '"'));
     }
 }

@@ -398,7 +398,8 @@ class WalletPageTest extends PageTestBase {
         assertThat(page.locator("h1 .chip")).hasText("being cancelled");
         assertThat(button(page, "Cancel payment")).isHidden();
 
-        Patience.await().until(() -> chain.waiting().stream().anyMatch(it -> it.fee().mon() > 100_000));
+        Patience.await()
+                .until(() -> chain.waiting().stream().anyMatch(it -> it.fee().mon() > 100_000));
         await().atMost(Patience.BOUND).pollInSameThread().until(() -> {
             chain.mine();
             return page.locator("h1 .chip").textContent().equals("cancelled");
