@@ -23,6 +23,7 @@ import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntFunction;
+import java.util.stream.Stream;
 
 /** Creates the wallets that have recovery words, and brings back lost ones by their references. Thread-safe. */
 @Singleton
@@ -121,6 +122,17 @@ public final class NewWallets {
     public boolean bringBack(WalletName name, String reference, String actor) {
         return generations.mayBeLost()
                 && WORD_COUNTS.stream().anyMatch(count -> bringBack(name, reference, count, NO_PASSPHRASE, actor));
+    }
+
+    /** The first accounts of the erased wallets that had this reference and no passphrase. It derives some keys. */
+    public List<PublicKey> erasedAccounts(String reference) {
+        WalletName name = new WalletName(reference, reference);
+        return WORD_COUNTS.stream()
+                .flatMap(count -> Stream.iterate(0, number -> number + 1)
+                        .map(number -> derive(name, pathOf(number, reference), count, NO_PASSPHRASE))
+                        .takeWhile(derived -> wallets.isErased(derived.wallet().id())))
+                .map(Wallets.Derived::key)
+                .toList();
     }
 
     /** The path must never change. */

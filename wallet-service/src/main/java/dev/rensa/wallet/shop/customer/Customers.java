@@ -93,6 +93,12 @@ public final class Customers {
                         .anyMatch(origin -> bringBack(lastOwner(name, reference, origin, actor), origin, actor));
     }
 
+    /** Whether the ledger knows a customer with this reference whom the database has lost. Nothing is stored. */
+    boolean hasLostOwner(String reference) {
+        return Stream.of(Origin.values())
+                .anyMatch(origin -> history.of(keyOf(reference, origin)).isPresent());
+    }
+
     /** The account that a reference gets. Nothing is stored. */
     public PublicKey keyOf(String reference, Origin origin) {
         return generations

@@ -3,6 +3,8 @@ package dev.rensa.wallet.shop.customer;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.transaction.AssetOperation.Issue;
+import dev.rensa.protocol.transaction.AssetTransaction;
+import dev.rensa.service.database.Sql;
 import dev.rensa.wallet.key.Account;
 import dev.rensa.wallet.key.WalletName;
 import dev.rensa.wallet.key.WalletQuery;
@@ -11,10 +13,12 @@ import dev.rensa.wallet.node.AccountViews;
 import dev.rensa.wallet.node.Nodes;
 import dev.rensa.wallet.payment.PayoutSubmitter;
 import dev.rensa.wallet.seed.Generations;
+import dev.rensa.wallet.seed.NewWallets;
 import dev.rensa.wallet.transfer.Order;
 import dev.rensa.wallet.transfer.Payout;
 import dev.rensa.wallet.transfer.PayoutStore;
 import dev.rensa.wallet.transfer.Transfer;
+import dev.rensa.wallet.transfer.dbrestore.ForgottenStore;
 import dev.rensa.wallet.transfer.writer.PaidRequests;
 import jakarta.inject.Singleton;
 import java.util.ArrayList;
@@ -22,10 +26,21 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Finds the erased customers in the table of an import. A repeated import must request the same payout as its first run,
- * so their lines keep the accounts that these customers had. Thread-safe.
+ * so their lines keep the accounts that these customers had. For example, customer 2 of three was erased:
+ *
+ * <ol>
+ *   <li>The database has the payout. Its second line has paid an erased account that had the reference 2.
+ *   <li>Or a restore has lost the payout, and the ledger has its mark. The lost issues then show that account.
+ *   <li>Otherwise the import is new, and no line may go to an erased account.
+ * </ol>
+ *
+ * Thread-safe.
  */
 @Singleton
 public final class ErasedCustomers {
@@ -33,28 +48,44 @@ public final class ErasedCustomers {
     private static final int PAGE = 1_000;
 
     private final Wallets wallets;
+    private final Customers customers;
+    private final NewWallets others;
     private final PayoutStore payouts;
+    private final ForgottenStore forgotten;
     private final PaidRequests paid;
     private final AccountViews accounts;
     private final Nodes nodes;
 
     public ErasedCustomers(
-            Wallets wallets, PayoutStore payouts, PaidRequests paid, AccountViews accounts, Nodes nodes) {
+            Wallets wallets,
+            Customers customers,
+            NewWallets others,
+            PayoutStore payouts,
+            ForgottenStore forgotten,
+            PaidRequests paid,
+            AccountViews accounts,
+            Nodes nodes) {
         this.wallets = wallets;
+        this.customers = customers;
+        this.others = others;
         this.payouts = payouts;
+        this.forgotten = forgotten;
         this.paid = paid;
         this.accounts = accounts;
         this.nodes = nodes;
     }
 
-    /** Whether an imported customer with this reference was erased, and no wallet has the reference since. */
+    /** Whether a customer with this reference was erased, and nobody has the reference since, also in a lost time. */
     public boolean isVacant(String reference) {
-        return wallets.isErased(wallets.idOf(path(0, reference)))
-                && wallets.list(WalletQuery.ofReference(reference)).isEmpty();
+        return Stream.of(Customers.Origin.values())
+                        .anyMatch(origin -> wallets.isErased(wallets.idOf(path(origin, 0, reference))))
+                && wallets.list(WalletQuery.ofReference(reference)).isEmpty()
+                && !customers.hasLostOwner(reference);
     }
 
     /**
-     * The accounts of the erased customers whom an earlier run has paid, by their references.
+     * The accounts of the erased customers whom an earlier run has paid, by their references. It refuses with {@code busy}
+     * while the wallet cannot know whether there was such a run.
      *
      * @param key the idempotency key of the import's payout
      * @param lines the reference in each line of that payout
@@ -65,16 +96,14 @@ public final class ErasedCustomers {
         if (stored.isPresent()) {
             return among(recipients(stored.get()), lines);
         }
-        Map<String, PublicKey> erased = new HashMap<>();
-        lines.stream()
+        List<String> erased = lines.stream()
                 .distinct()
-                .filter(this::isVacant)
-                .forEach(reference ->
-                        erased.put(reference, formerAccounts(reference).getLast()));
-        boolean mayBeLost = !erased.isEmpty()
-                && !paid.areUnknown(
+                .filter(reference -> !formerAccounts(reference).isEmpty())
+                .toList();
+        boolean isLost = !erased.isEmpty()
+                && paid.hasMarked(
                         network, issuer, PayoutSubmitter.firstMarks(issuer.wallet(), key), accounts.get(issuer.key()));
-        return mayBeLost ? erased : Map.of();
+        return isLost ? amongLost(lostRecipients(network, issuer), erased) : Map.of();
     }
 
     /** Another table may have these positions too. The comparison of the whole payout then refuses it. */
@@ -82,12 +111,36 @@ public final class ErasedCustomers {
         Map<String, PublicKey> erased = new HashMap<>();
         for (int line = 0; line < Math.min(recipients.size(), lines.size()); line++) {
             PublicKey recipient = recipients.get(line);
-            // A wallet that a restore has lost is known only by its reference.
-            if (wallets.isErased(recipient) || formerAccounts(lines.get(line)).contains(recipient)) {
-                erased.put(lines.get(line), recipient);
+            String reference = lines.get(line);
+            if (formerAccounts(reference).contains(recipient)
+                    || (wallets.isErased(recipient)
+                            && others.erasedAccounts(reference).contains(recipient))) {
+                erased.put(reference, recipient);
             }
         }
         return erased;
+    }
+
+    /** The ledger may have only a part of the payout. A line of the rest keeps the last owner's account. */
+    private Map<String, PublicKey> amongLost(Set<PublicKey> recipients, List<String> references) {
+        Map<String, PublicKey> erased = new HashMap<>();
+        for (String reference : references) {
+            List<PublicKey> former = formerAccounts(reference);
+            former.stream()
+                    .filter(recipients::contains)
+                    .findFirst()
+                    .or(() -> Optional.of(former.getLast()).filter(_ -> isVacant(reference)))
+                    .ifPresent(account -> erased.put(reference, account));
+        }
+        return erased;
+    }
+
+    private Set<PublicKey> lostRecipients(BlockHash network, Account issuer) {
+        return Sql.chunks(forgotten.idsOf(network, issuer.key(), Integer.MAX_VALUE)).stream()
+                .flatMap(ids -> forgotten.byId(network, ids).stream())
+                .flatMap(each -> each instanceof AssetTransaction it ? it.operations().stream() : Stream.empty())
+                .flatMap(each -> each instanceof Issue issue ? Stream.of(issue.recipient()) : Stream.empty())
+                .collect(Collectors.toSet());
     }
 
     /** Empty for a payout that is no import. */
@@ -109,17 +162,19 @@ public final class ErasedCustomers {
         return recipients;
     }
 
-    /** The oldest first. Only an erased wallet costs the derivation of a key. */
+    /** The oldest first for each origin. Only an erased wallet costs the derivation of a key. */
     private List<PublicKey> formerAccounts(String reference) {
         List<PublicKey> former = new ArrayList<>();
-        for (int number = 0; wallets.isErased(wallets.idOf(path(number, reference))); number++) {
-            former.add(wallets.derive(new WalletName(reference, reference), path(number, reference))
-                    .key());
+        WalletName name = new WalletName(reference, reference);
+        for (Customers.Origin origin : Customers.Origin.values()) {
+            for (int number = 0; wallets.isErased(wallets.idOf(path(origin, number, reference))); number++) {
+                former.add(wallets.derive(name, path(origin, number, reference)).key());
+            }
         }
         return former;
     }
 
-    private static String path(int generation, String reference) {
-        return Generations.path(Customers.Origin.ADMINISTRATOR.name(), generation, reference);
+    private static String path(Customers.Origin origin, int generation, String reference) {
+        return Generations.path(origin.name(), generation, reference);
     }
 }

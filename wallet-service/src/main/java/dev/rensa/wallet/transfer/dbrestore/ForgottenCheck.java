@@ -140,7 +140,7 @@ final class ForgottenCheck implements ForgottenPayments {
     }
 
     @Override
-    public boolean lacks(Account payer, List<Hash> marks, AccountView view) {
+    public Optional<Boolean> hasMarked(Account payer, List<Hash> marks, AccountView view) {
         if (leases.holds(payer.key())) {
             nonceSync.apply(payer.key(), view);
         }
@@ -150,12 +150,12 @@ final class ForgottenCheck implements ForgottenPayments {
         try {
             for (Hash mark : marks) {
                 if (signatures != null && !signatures.signedWith(mark).isEmpty()) {
-                    return false;
+                    return Optional.of(true);
                 }
             }
-            return mayRefuse;
+            return mayRefuse ? Optional.of(false) : Optional.empty();
         } catch (ComparisonPendingException | VaultLockedException | VaultException _) {
-            return false;
+            return Optional.empty();
         }
     }
 

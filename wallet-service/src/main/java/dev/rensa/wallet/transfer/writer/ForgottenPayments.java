@@ -50,8 +50,8 @@ public interface ForgottenPayments {
     /** The positions of the transfers that no forgotten transaction has paid in full. Absent while that is undecided. */
     Optional<Set<Integer>> unpaid(List<Transfer> request, AccountView view);
 
-    /** Whether it is certain that no forgotten transaction of an account's wallet has one of these marks. */
-    boolean lacks(Account payer, List<Hash> marks, AccountView view);
+    /** Whether a forgotten transaction of an account's wallet has one of these marks. Absent while that is undecided. */
+    Optional<Boolean> hasMarked(Account payer, List<Hash> marks, AccountView view);
 
     /** The forgotten transactions from a sender to a recipient. Refuses with {@code busy} while some may be missing. */
     List<Transaction> between(PublicKey sender, PublicKey recipient, AccountView view);

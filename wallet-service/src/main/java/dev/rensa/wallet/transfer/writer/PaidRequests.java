@@ -48,7 +48,13 @@ public final class PaidRequests {
 
     /** Whether the ledger certainly has no transaction with one of these marks that the database lacks. */
     public boolean areUnknown(BlockHash network, Account payer, List<Hash> marks, AccountView view) {
-        return writer.call(network, state -> state.admission().lacksForgotten(payer, marks, view));
+        return !writer.call(network, state -> state.admission().hasMarked(payer, marks, view))
+                .orElse(true);
+    }
+
+    /** Whether the ledger has a transaction with one of these marks that the database lacks. */
+    public boolean hasMarked(BlockHash network, Account payer, List<Hash> marks, AccountView view) {
+        return ask(network, admission -> admission.hasMarked(payer, marks, view));
     }
 
     /** Waits briefly until the database has all transactions of a sender, so that a daily limit has counted them. */
@@ -86,9 +92,9 @@ public final class PaidRequests {
         return writer.call(network, state -> state.admission().forgotten(sender, counterparty, view));
     }
 
-    private Set<Integer> ask(BlockHash network, Function<TransferAdmission, Optional<Set<Integer>>> question) {
-        Optional<Set<Integer>> unpaid = writer.call(network, state -> question.apply(state.admission()));
-        phase.requireNow(unpaid.isPresent());
-        return unpaid.orElseThrow();
+    private <T> T ask(BlockHash network, Function<TransferAdmission, Optional<T>> question) {
+        Optional<T> answer = writer.call(network, state -> question.apply(state.admission()));
+        phase.requireNow(answer.isPresent());
+        return answer.orElseThrow();
     }
 }

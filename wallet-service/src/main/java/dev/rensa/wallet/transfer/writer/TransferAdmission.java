@@ -268,8 +268,8 @@ final class TransferAdmission {
         return forgottenPayments.unpaid(linesOf(payout), view);
     }
 
-    boolean lacksForgotten(Account payer, List<Hash> marks, AccountView view) {
-        return forgottenPayments.lacks(payer, marks, view);
+    Optional<Boolean> hasMarked(Account payer, List<Hash> marks, AccountView view) {
+        return forgottenPayments.hasMarked(payer, marks, view);
     }
 
     List<Transaction> forgotten(PublicKey sender, PublicKey counterparty, AccountView view) {

@@ -35,8 +35,11 @@ import dev.rensa.wallet.shop.store.JdbcCardStore;
 import dev.rensa.wallet.store.JdbcForgottenStore;
 import dev.rensa.wallet.store.JdbcPayoutStore;
 import dev.rensa.wallet.transfer.Payout;
+import dev.rensa.wallet.transfer.TransferRefusedException;
 import dev.rensa.wallet.transfer.TransferState;
 import dev.rensa.wallet.transfer.dbrestore.ForgottenStore;
+import dev.rensa.wallet.transfer.recovery.RecoveryPhase;
+import dev.rensa.wallet.transfer.recovery.RecoveryWait;
 import dev.rensa.wallet.transfer.writer.PaidRequests;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -44,6 +47,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -276,12 +280,7 @@ class RestoreStoryTest {
         restore();
         WalletBench wallet = cafe.shop.wallet;
         wallet.wallets().eraseName(customers.get(1).wallet().id());
-        ErasedCustomers erased = new ErasedCustomers(
-                wallet.wallets(),
-                new JdbcPayoutStore(wallet.database()),
-                new PaidRequests(wallet.engine().writer(), wallet.engine().phase()),
-                new AccountViews(wallet.nodes(), wallet.clock()),
-                wallet.nodes());
+        ErasedCustomers erased = erasedCustomers();
         PublicKey former = keyOf(customers.get(1));
 
         assertThat(erased.paidBy(cafe.issuer, "another table", references)).isEmpty();
@@ -290,6 +289,66 @@ class RestoreStoryTest {
 
         assertThat(erased.paidBy(cafe.issuer, "move-in", references)).isEqualTo(Map.of("2", former));
         assertThat(cafe.shop.lots(former, cafe.points.id())).isEqualTo(Map.of(Day.NEVER, 70L));
+    }
+
+    @Test
+    void shouldNotTakeTheLostSuccessorOfAnErasedCustomerForThatCustomer() {
+        cafe.shop
+                .wallet
+                .wallets()
+                .eraseName(enrol("7", Origin.ADMINISTRATOR).wallet().id());
+        cafe.shop
+                .wallet
+                .wallets()
+                .eraseName(enrol("8", Origin.ENROLLER).wallet().id());
+        snapshot = cafe.database.copyTo(directory.resolve("after-the-erasures"));
+        moveIn(List.of(new Issue(cafe.points.id(), keyOf(enrol("7", Origin.ADMINISTRATOR)), Day.NEVER, 70, "")));
+        restore();
+
+        assertThat(erasedCustomers().paidBy(cafe.issuer, "move-in", List.of("7")))
+                .isEmpty();
+        assertThat(erasedCustomers().isVacant("7")).isFalse();
+        assertThat(erasedCustomers().isVacant("8")).as("a desk's customer").isTrue();
+    }
+
+    @Test
+    void shouldNotGiveACorrectedLineTheAccountOfAnErasedCustomer() {
+        Customers.Enrolled mistyped = enrol("3001", Origin.ADMINISTRATOR);
+        moveIn(List.of(new Issue(cafe.points.id(), keyOf(mistyped), Day.NEVER, 70, "")));
+        cafe.shop.wallet.wallets().eraseName(mistyped.wallet().id());
+
+        assertThat(erasedCustomers().paidBy(cafe.issuer, "move-in", List.of("3010")))
+                .isEmpty();
+        assertThat(erasedCustomers().paidBy(cafe.issuer, "move-in", List.of("3001")))
+                .containsOnlyKeys("3001");
+    }
+
+    @Test
+    void shouldNotGuessDuringARecoveryWhetherAMoveInIsNew() {
+        cafe.shop
+                .wallet
+                .wallets()
+                .eraseName(enrol("7", Origin.ADMINISTRATOR).wallet().id());
+        RecoveryPhase phase = cafe.shop.wallet.engine().phase();
+        phase.update(phase.state(), Set.of(RecoveryWait.BLOCKS), Set.of());
+
+        assertThatThrownBy(() -> erasedCustomers().paidBy(cafe.issuer, "new", List.of("7")))
+                .isInstanceOfSatisfying(
+                        TransferRefusedException.class,
+                        e -> assertThat(e.document().code()).isEqualTo("busy"));
+    }
+
+    private ErasedCustomers erasedCustomers() {
+        WalletBench wallet = cafe.shop.wallet;
+        return new ErasedCustomers(
+                wallet.wallets(),
+                cafe.shop.customers,
+                wallet.newWallets(),
+                new JdbcPayoutStore(wallet.database()),
+                new JdbcForgottenStore(wallet.database()),
+                new PaidRequests(wallet.engine().writer(), wallet.engine().phase()),
+                new AccountViews(wallet.nodes(), wallet.clock()),
+                wallet.nodes());
     }
 
     @Test
