@@ -300,8 +300,9 @@ public final class Dispatcher {
                 .map(each -> each instanceof EntryNotice entry ? entry.forWebhookOf(webhook.wallet()) : each)
                 .findFirst();
         if (notice.isEmpty() && webhook.wantsEntries()) {
-            String id = "gap-" + feed.epoch() + "-" + delivery.sequence();
-            return sender.send(webhook, secret, id, gaps.apply(clock.millis()), null);
+            // A database can go back to one state twice, so no stored value tells two gaps apart.
+            long now = clock.millis();
+            return sender.send(webhook, secret, "gap-" + now, gaps.apply(now), null);
         }
         return notice.isEmpty()
                 ? new Sender.Result("the event no longer exists")

@@ -512,6 +512,7 @@ class DispatcherTest {
             bench.close();
             openWallet(Files.createTempDirectory(directory, "restored"));
             bench.restore(backup, passphrase);
+            clock.pass(Duration.ofMinutes(1));
 
             assertThat(webhooks.waiting(books)).isOne();
             assertThat(webhooks.waiting(orders)).isZero();
