@@ -234,11 +234,11 @@ public final class ProposalOrder {
 
     /** Otherwise earlier proposals come first, and today's ledger says little about this one. */
     private boolean isNext(JsonObject state) {
-        return nonce == null || nonce == state.number("nextNonce");
+        return nonceIn(state) == state.number("nextNonce");
     }
 
     private void requireCoins(JsonObject state, Coins needed) {
-        if (isNext(state) && needed.mon() > state.number("balance")) {
+        if ((nonce == null || isNext(state)) && needed.mon() > state.number("balance")) {
             throw new JointException(
                     "insufficient-funds",
                     "This needs " + needed + " coins with its fee, but " + account.address() + " has "

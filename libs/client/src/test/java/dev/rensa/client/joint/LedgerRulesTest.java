@@ -1,6 +1,7 @@
 package dev.rensa.client.joint;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.rensa.client.amount.Coins;
 import dev.rensa.client.error.JointException;
@@ -142,6 +143,9 @@ class LedgerRulesTest {
 
             String story = "seed %d: %s gives %s, and the ledger says %s".formatted(seed, wish.text(), answer, refusal);
             assertThat(proposal.isPresent()).as(story).isEqualTo(refusal.isEmpty());
+            if (refusal.equals(Optional.of("not-member"))) {
+                assertLeavesMembersOpenBehindAWaitingTransaction(wish, story);
+            }
             if (proposal.isPresent()) {
                 assertThat(proposal.get().digest())
                         .as(story)
@@ -150,6 +154,16 @@ class LedgerRulesTest {
                         .operations()
                         .forEach(it -> reached.add(it.kind().code()));
             }
+        }
+
+        /** That transaction may be the admission. */
+        private void assertLeavesMembersOpenBehindAWaitingTransaction(Wish wish, String story) {
+            ledger.waiting = 1;
+            Throwable thrown = catchThrowable(() -> wish.proposal().apply(order));
+            ledger.waiting = 0;
+            assertThat(thrown instanceof JointException it ? it.code() : "")
+                    .as(story)
+                    .isNotEqualTo("not-member");
         }
 
         private boolean hasRevoked(AssetBody body) {

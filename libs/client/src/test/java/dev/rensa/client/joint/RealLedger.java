@@ -45,6 +45,9 @@ final class RealLedger implements StateReader {
     final Genesis genesis;
     long timeMillis;
 
+    /** How many transactions of each account seem to wait for a block. */
+    int waiting;
+
     private final String networkHash;
     private final Map<StateKey, StateEntry> entries = new LinkedHashMap<>();
 
@@ -119,7 +122,7 @@ final class RealLedger implements StateReader {
         return JsonObject.EMPTY
                 .with("balance", account(key).balance().mon())
                 .with("nextNonce", account(key).nextNonce())
-                .with("pendingNextNonce", account(key).nextNonce());
+                .with("pendingNextNonce", account(key).nextNonce() + waiting);
     }
 
     private JsonObject assetView(AssetState asset) {
