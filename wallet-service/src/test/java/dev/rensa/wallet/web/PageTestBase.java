@@ -45,7 +45,7 @@ abstract class PageTestBase {
     void requireQuiet() {
         if (browser != null) {
             browser.closePages();
-            Assertions.assertThat(browser.takeTroubles()).isEmpty();
+            Assertions.assertThat(browser.takeTroubles()).allMatch(PageTestBase::isWaitForBooks);
         }
     }
 
@@ -82,8 +82,15 @@ abstract class PageTestBase {
     /** What the browser itself logs of an answer that says no is no fault of the page. */
     static void expectConsoleError(String words) {
         if (browser != null) {
-            Assertions.assertThat(browser.takeTroubles()).isNotEmpty().allMatch(trouble -> trouble.contains(words));
+            Assertions.assertThat(browser.takeTroubles())
+                    .anyMatch(trouble -> trouble.contains(words))
+                    .allMatch(trouble -> trouble.contains(words) || isWaitForBooks(trouble));
         }
+    }
+
+    /** The list of entries answers 503 whenever the books lag, and the page then asks again. */
+    private static boolean isWaitForBooks(String trouble) {
+        return trouble.contains("status of 503") && trouble.contains("/entries?");
     }
 
     static Locator heading(Page page) {
