@@ -24,7 +24,7 @@ wallet:
     existingClaim: points-wallet-backup
     existingSecret: points-passphrase
   persistence:
-    size: 100Gi
+    size: 110Gi
 explorer:
   window: 30d
   persistence:
