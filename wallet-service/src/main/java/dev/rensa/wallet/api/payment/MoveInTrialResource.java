@@ -1,5 +1,6 @@
 package dev.rensa.wallet.api.payment;
 
+import static dev.rensa.wallet.transfer.recovery.RecoveryNeed.COMPLETE_HISTORY;
 import static dev.rensa.wallet.transfer.recovery.RecoveryNeed.REFUSAL;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
@@ -131,7 +132,7 @@ public class MoveInTrialResource {
     @Consumes(MediaType.APPLICATION_JSON)
     @Produces(MediaType.APPLICATION_JSON)
     @Operation(hidden = true)
-    @RecoveryNeeds(REFUSAL)
+    @RecoveryNeeds({COMPLETE_HISTORY, REFUSAL})
     public MoveInTrial tryMoveIn(
             @PathParam("id") String id,
             @HeaderParam(WalletInputs.IDEMPOTENCY_KEY) @RequestKey @NotNull String key,
