@@ -69,7 +69,7 @@ final class AccountFile {
         return all;
     }
 
-    private static Proposal read(JointAccount account, Path copy, Terminal terminal) {
+    static Proposal read(JointAccount account, Path copy, Terminal terminal) {
         return naming(copy, () -> Proposal.parse(account, UserFiles.readText(copy, MAX_PROPOSAL_BYTES, terminal)));
     }
 
@@ -141,10 +141,11 @@ final class AccountFile {
         terminal.result(json(proposal));
     }
 
-    private static JsonObject json(JointAccount account) {
+    static JsonObject json(JointAccount account) {
         return JsonObject.EMPTY
                 .with("address", account.address())
                 .with("networkHash", account.networkHash())
+                .with("revision", account.revision())
                 .with("required", account.policy().required())
                 .with(
                         "signers",

@@ -38,6 +38,7 @@ public final class JointCommands {
             "your recovery words; - is standard input. Their passphrase is RENSA_WORDS_PASSPHRASE";
     private static final int MAX_OUTSIDE_BYTES = 65_536;
     private static final int DIGEST_BYTES = 32;
+    private static final Duration SHARE_PATIENCE = Duration.ofMinutes(1);
 
     private JointCommands() {}
 
@@ -216,7 +217,7 @@ public final class JointCommands {
     private static byte[] signWithWords(Proposal proposal, Path words, boolean isConfirmed, Terminal terminal) {
         try (PrivateKey key = RecoveryWords.SIGNER.read(words, terminal)) {
             String own = Ecdsa.keyOf(key).toHex();
-            Signer signer = proposal.account().policy().signers().stream()
+            Signer signer = proposal.signers().stream()
                     .filter(candidate -> candidate.key().equals(own))
                     .findFirst()
                     .orElseThrow(() -> CommandFailure.refused(
@@ -248,9 +249,63 @@ public final class JointCommands {
         String names = proposal.signed().stream().map(Signer::name).collect(Collectors.joining(", "));
         String next = proposal.missing() == 0
                 ? "Anybody can submit it."
-                : "It needs " + Display.count(proposal.missing(), "more signature") + ".";
+                : "It needs " + (proposal.nextPolicy().isPresent() ? "at least " : "")
+                        + Display.count(proposal.missing(), "more signature") + ".";
         terminal.say(file + " is now signed by " + (names.isEmpty() ? "nobody" : names) + ". "
                 + AccountFile.lateness(proposal).orElse(next));
+    }
+
+    @Command(
+            name = "list",
+            description = {
+                "Show the present signers, and the open proposals in the nodes' queue.",
+                "With files, it says instead whether those proposals are still open."
+            },
+            footer = {
+                "joint list --account treasury.json --save-to inbox",
+                "joint list rent.json --account treasury.json"
+            })
+    static void list(
+            @Parameters(arity = "0..*", paramLabel = "PROPOSAL", description = "files to check") @Nullable
+                    List<Path> files,
+            @Mixin AccountFile account,
+            @Option(
+                            names = "--save-to",
+                            paramLabel = "FOLDER",
+                            description = "write each open proposal to a file there")
+                    @Nullable
+                    Path folder,
+            @Mixin NodeSession session)
+            throws IOException {
+        if (files != null && folder != null) {
+            throw CommandFailure.usage("Give either files to check or --save-to.");
+        }
+        JointQueue queue = new JointQueue(account, session);
+        if (files == null) {
+            queue.list(folder);
+        } else {
+            queue.check(files);
+        }
+    }
+
+    @Command(
+            name = "share",
+            description = {
+                "Put a signed proposal into the nodes' queue, where the other members see it.",
+                "The file gets the signatures that the queue has. If they are enough, the proposal is submitted."
+            },
+            footer = "joint share rent.json --account treasury.json")
+    static void share(
+            @Parameters(paramLabel = "PROPOSAL", description = "its file") Path file,
+            @Mixin AccountFile account,
+            @Mixin NodeSession session)
+            throws IOException {
+        Proposal all = new JointQueue(account, session).share(file);
+        if (all.missing() == 0) {
+            new JointSubmission(all, List.of(), session).run(SHARE_PATIENCE);
+        } else {
+            report(file, all, session.terminal());
+        }
     }
 
     @Command(

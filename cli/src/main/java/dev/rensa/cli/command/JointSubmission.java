@@ -34,11 +34,11 @@ record JointSubmission(Proposal proposal, List<String> restores, NodeSession ses
         String nonce = "the nonce " + proposal.nonce();
         String sentence = switch (submission.outcome()) {
             case FINAL ->
-                isCancellation(submission.proof().orElseThrow())
+                submission.proof().orElseThrow().isCancellation()
                         ? "Final: every other proposal with " + nonce + " is cancelled."
                         : "Final: the proposal with " + nonce + " is carried out.";
             case REPEATED ->
-                isCancellation(submission.proof().orElseThrow())
+                submission.proof().orElseThrow().isCancellation()
                         ? "Repeated: every other proposal with " + nonce + " was cancelled before."
                         : "Repeated: this proposal was carried out before, and is final. Nothing was paid again.";
             case CANCELLED -> throw cancelled(submission.proof().orElseThrow().transactionId());
@@ -114,6 +114,9 @@ record JointSubmission(Proposal proposal, List<String> restores, NodeSession ses
     }
 
     private String advice(String code) {
+        if (code.equals(RejectionReason.WRONG_POLICY.code())) {
+            return " `joint list` shows the present signers. If they have changed, make a new proposal.";
+        }
         return TOO_LATE.contains(code)
                 ? " It can never be carried out. Make a new proposal with --nonce " + proposal.nonce()
                         + ", or cancel it."
@@ -126,10 +129,6 @@ record JointSubmission(Proposal proposal, List<String> restores, NodeSession ses
 
     private static CommandFailure unanswered(NodeSession.Reached node) {
         return open("no-answer", node.name() + " gives no usable answer, and may have got the proposal." + REPEAT);
-    }
-
-    private static boolean isCancellation(ProvenPayment proof) {
-        return proof.recipient().isEmpty() && proof.operations().isEmpty();
     }
 
     private ReceiptVerifier verifier() {
@@ -156,7 +155,7 @@ record JointSubmission(Proposal proposal, List<String> restores, NodeSession ses
     private static CommandFailure taken(String nonce, ProvenPayment other) {
         String paid = other.recipient()
                 .map(recipient -> ", a payment to " + recipient + ",")
-                .orElse("");
+                .orElse(other.nextSigners().isEmpty() ? "" : ", a change of the signers,");
         return CommandFailure.refused(
                         "nonce-used",
                         "The transaction " + other.transactionId() + paid + " has used " + nonce

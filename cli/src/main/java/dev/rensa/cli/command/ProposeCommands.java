@@ -2,8 +2,11 @@ package dev.rensa.cli.command;
 
 import dev.rensa.cli.session.ArgumentTypes;
 import dev.rensa.client.amount.Quantity;
+import dev.rensa.client.joint.JointPolicy;
+import dev.rensa.client.joint.Signer;
 import dev.rensa.client.request.Operation;
 import java.math.BigDecimal;
+import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -38,6 +41,31 @@ final class ProposeCommands {
             @Option(names = "--last-day", paramLabel = "DAY", description = LOT) @Nullable String lastDay,
             @Mixin Proposing proposing) {
         proposing.pay(amount, symbol == null ? null : asset(symbol), to, lastDay);
+    }
+
+    @Command(
+            name = "signers",
+            description = {
+                "Replace the signers. The address stays.",
+                "Enough of the present signers must sign, and enough of the next ones."
+            },
+            footer = "joint propose signers --required 2 --signer CAFE_SIGNER --signer MARKET_SIGNER" + FILES)
+    static void signers(
+            @Option(
+                            names = "--required",
+                            required = true,
+                            paramLabel = "N",
+                            description = "how many must sign from then on")
+                    int required,
+            @Option(
+                            names = "--signer",
+                            required = true,
+                            paramLabel = "LINE",
+                            description = "a line from joint key, once for each next signer, also for those who stay")
+                    List<String> lines,
+            @Mixin Proposing proposing) {
+        proposing.changeSigners(
+                new JointPolicy(required, lines.stream().map(Signer::parse).toList()));
     }
 
     @Command(

@@ -7,6 +7,7 @@ import dev.rensa.cli.terminal.Terminal;
 import dev.rensa.client.amount.Coins;
 import dev.rensa.client.amount.Quantity;
 import dev.rensa.client.joint.JointAccount;
+import dev.rensa.client.joint.JointPolicy;
 import dev.rensa.client.joint.Proposal;
 import dev.rensa.client.joint.ProposalOrder;
 import dev.rensa.client.request.NewHold;
@@ -32,7 +33,10 @@ public final class Proposing {
     @Option(names = "--memo", paramLabel = "TEXT", description = PayCommands.MEMO)
     String memo = "";
 
-    @Option(names = "--nonce", paramLabel = "N", description = "for a second open proposal (default: the next one)")
+    @Option(
+            names = "--nonce",
+            paramLabel = "N",
+            description = "its nonce (default: the first one that the queue has free)")
     @Nullable
     Integer nonce;
 
@@ -100,6 +104,13 @@ public final class Proposing {
         }
     }
 
+    void changeSigners(JointPolicy next) {
+        if (!memo.isEmpty()) {
+            throw CommandFailure.usage("A change of the signers has no memo.");
+        }
+        propose(account.read(session.terminal()), order -> order.changeSigners(next));
+    }
+
     void cancel(Path file) {
         if (nonce != null || !memo.isEmpty()) {
             throw CommandFailure.usage("A cancellation has the nonce of its proposal, and no memo.");
@@ -111,7 +122,9 @@ public final class Proposing {
 
     private void propose(JointAccount payer, Function<ProposalOrder, Proposal> content) {
         Proposal proposal = write(payer, content);
-        session.terminal().say("While it is open, a further proposal needs --nonce " + (proposal.nonce() + 1) + ".");
+        session.terminal()
+                .say("Until `joint share` has put it into the queue, a further proposal needs --nonce "
+                        + (proposal.nonce() + 1) + ".");
     }
 
     private Proposal write(JointAccount payer, Function<ProposalOrder, Proposal> content) {

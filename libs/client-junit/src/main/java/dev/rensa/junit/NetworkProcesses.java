@@ -181,7 +181,7 @@ final class NetworkProcesses implements AutoCloseable {
              "allocations": [{"address": "rns1p5az389tn2d5l9mxleq5upam5az80zvpaledj7pxm42es556alhtqd0av5m",
                               "amount": 1000000000000000000}],
              "quorum": {"validators": ["531fe6068134503d2723133227c867ac8fa6c83c537e9a44c3c5bdbdcb1fe337"],
-                        "heartbeatMillis": 1000, "rules": 4}}
+                        "heartbeatMillis": 1000, "rules": 5}}
             """.formatted(name, System.currentTimeMillis());
     }
 

@@ -9,11 +9,14 @@ import dev.rensa.protocol.genesis.Genesis;
 import dev.rensa.protocol.joint.Ecdsa;
 import dev.rensa.protocol.joint.JointPolicy;
 import dev.rensa.protocol.joint.JointSignatures;
+import dev.rensa.protocol.joint.PolicyRevision;
 import dev.rensa.protocol.mnemonic.AccountPath;
 import dev.rensa.protocol.mnemonic.Mnemonic;
 import dev.rensa.protocol.money.Amount;
 import dev.rensa.protocol.receipt.InvalidReceiptException;
+import dev.rensa.protocol.transaction.AssetBody;
 import dev.rensa.protocol.transaction.AssetTransaction;
+import dev.rensa.protocol.transaction.JointDraft;
 import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.protocol.transaction.TransferBody;
 import java.io.IOException;
@@ -78,6 +81,26 @@ class JointDocumentTest {
         assertThat(DOCUMENT.fields("joint-issue-facts"))
                 .isEqualTo(
                         Map.of("digest", HEX.formatHex(digest), "id", issue.id().toHex()));
+    }
+
+    @Test
+    void shouldShowTheChange() throws IOException, InvalidReceiptException {
+        JointPolicy next = JointPolicy.of(
+                2, keys("12", "13", "14").stream().map(Ecdsa::keyOf).toList());
+        JointDraft draft = JointDraft.ofChange(
+                AssetBody.of(Genesis.networkId(NETWORK), POLICY.account(), 2, List.of()),
+                PolicyRevision.first(POLICY),
+                next);
+        byte[] digest = draft.digest(NETWORK).toBytes();
+        Transaction change = draft.signedWith(
+                JointSignatures.sign(POLICY, digest, keys("12", "13")),
+                JointSignatures.sign(next, digest, keys("13", "14")));
+
+        assertThat(DOCUMENT.bytes("joint-change")).isEqualTo(change.toBytes());
+        assertThat(JointVectors.receipt("change").transaction()).isEqualTo(change);
+        assertThat(DOCUMENT.fields("joint-change-facts"))
+                .isEqualTo(Map.of(
+                        "digest", HEX.formatHex(digest), "id", change.id().toHex()));
     }
 
     @Test

@@ -3,12 +3,15 @@ package dev.rensa.node.api;
 import static dev.rensa.node.api.TransactionRequests.required;
 
 import dev.rensa.protocol.api.JointView;
-import dev.rensa.protocol.codec.ByteReader;
 import dev.rensa.protocol.joint.JointPolicy;
 import dev.rensa.protocol.joint.JointSignatures;
+import dev.rensa.protocol.joint.PolicyRevision;
 import dev.rensa.protocol.joint.SignerKey;
-import java.util.HexFormat;
+import dev.rensa.protocol.transaction.JointDraft;
+import dev.rensa.protocol.transaction.Transaction;
+import dev.rensa.protocol.transaction.TransferBody;
 import java.util.List;
+import java.util.Objects;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -19,7 +22,17 @@ final class JointRequests {
 
     private JointRequests() {}
 
-    static JointSignatures signatures(JointView joint) {
+    static Transaction sign(TransferBody body, JointView joint) {
+        long revision = Objects.requireNonNullElse(joint.revision(), 0L);
+        if (revision < 0 || joint.next() != null) {
+            throw RequestChecks.malformed("a payment has no `joint.next`, and its `joint.revision` is not negative");
+        }
+        JointSignatures signatures = signatures(joint);
+        return JointDraft.of(body, new PolicyRevision(revision, signatures.policy()))
+                .signedWith(signatures, null);
+    }
+
+    private static JointSignatures signatures(JointView joint) {
         JointPolicy policy = new JointPolicy(joint.required(), keys("joint.keys", joint.keys()));
         int bits = 0;
         int last = -1;
@@ -47,6 +60,6 @@ final class JointRequests {
         if (text == null || !KEY.matcher(text).matches()) {
             throw RequestChecks.malformed("each key of `" + field + "` must be 66 hexadecimal digits");
         }
-        return SignerKey.read(new ByteReader(HexFormat.of().parseHex(text)));
+        return SignerKey.fromHex(text);
     }
 }

@@ -58,7 +58,7 @@ final class TransactionRequests {
             if (joint == null) {
                 return body.withSignature(signature(required("signature", request.signature())));
             }
-            Transaction signed = body.withSignatures(JointRequests.signatures(joint));
+            Transaction signed = JointRequests.sign(body, joint);
             if (request.signature() != null && !signature(request.signature()).equals(signed.signature())) {
                 throw RequestChecks.malformed("`signature` must be the last one of `joint.signatures`, or be left out");
             }

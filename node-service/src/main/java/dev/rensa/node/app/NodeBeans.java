@@ -18,6 +18,7 @@ import dev.rensa.node.app.settings.SettingsBounds;
 import dev.rensa.node.app.settings.SettingsCheck;
 import dev.rensa.node.chain.AdjustedClock;
 import dev.rensa.node.chain.ChainView;
+import dev.rensa.node.joint.ProposalQueue;
 import dev.rensa.node.mempool.Mempool;
 import dev.rensa.protocol.genesis.Genesis;
 import dev.rensa.service.http.event.EventLimits;
@@ -102,6 +103,12 @@ class NodeBeans {
     @Singleton
     Mempool mempool() {
         return node.logic.mempool;
+    }
+
+    @Produces
+    @Singleton
+    ProposalQueue proposals() {
+        return node.logic.core.proposals();
     }
 
     @Produces

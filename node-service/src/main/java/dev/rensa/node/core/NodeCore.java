@@ -9,6 +9,7 @@ import dev.rensa.node.gossip.BlockAnnouncementTimes;
 import dev.rensa.node.gossip.BlockAnnouncer;
 import dev.rensa.node.gossip.CompactBlocks;
 import dev.rensa.node.gossip.TransactionRelay;
+import dev.rensa.node.joint.ProposalQueue;
 import dev.rensa.node.mempool.Admission;
 import dev.rensa.node.mempool.Mempool;
 import dev.rensa.node.mempool.TransactionIntake;
@@ -75,6 +76,7 @@ public final class NodeCore implements PeerEvents {
     private final Synchroniser synchroniser;
     private final TransactionIntake intake;
     private final TransactionRelay relay;
+    private final ProposalQueue proposals;
     private final CompactBlocks compact;
     private final BlockAnnouncer tips;
     private final BlockAnnouncementTimes announcementTimes;
@@ -120,6 +122,7 @@ public final class NodeCore implements PeerEvents {
         this.pipeline = new BlockPipeline(chain, mempool, checks, clock, follower());
         this.intake = new TransactionIntake(mempool, checks, clock);
         this.relay = new TransactionRelay(mempool, intake, clock, random, timers, listener);
+        this.proposals = new ProposalQueue(chain, clock);
         this.compact = new CompactBlocks(chain, relay, timers, random, pipeline::offer, this::fetchBodies, listener);
         this.synchroniser =
                 new Synchroniser(chain, clock, timers, pipeline, serving, compact::isComing, listener::branchRefused);
@@ -138,6 +141,11 @@ public final class NodeCore implements PeerEvents {
     /** The consensus of a quorum network shares it. */
     public TransactionRelay relay() {
         return relay;
+    }
+
+    /** The open proposals of joint accounts. From any thread. */
+    public ProposalQueue proposals() {
+        return proposals;
     }
 
     /** Starts the periodic work. Call it once. */
@@ -244,6 +252,7 @@ public final class NodeCore implements PeerEvents {
         exchange.connected(link);
         exchange.claimed(link).ifPresent(address -> listener.addressesLearned(link.info(), List.of(address)));
         relay.connected(link);
+        proposals.connected(link);
         tips.connected(link);
         bases.connected(link);
         past.connected(link);
@@ -256,6 +265,7 @@ public final class NodeCore implements PeerEvents {
     public void disconnected(PeerLink link, Rejection rejection) {
         exchange.disconnected(link.key());
         relay.disconnected(link.key());
+        proposals.disconnected(link.key());
         tips.disconnected(link.key());
         compact.disconnected(link.key());
         synchroniser.disconnected(link.key());
@@ -299,6 +309,7 @@ public final class NodeCore implements PeerEvents {
                     relay.pushed(link, transactions);
                 }
             }
+            case Message.SharedProposal(var proposal) -> proposals.received(link, proposal);
             case Message.GetBase _, Message.GetPast _, Message.GetStateRoots _, Message.GetStateChunk _ ->
                 snapshots.asked(link, message);
             case Message.Past answer -> past.received(link, answer);
@@ -349,6 +360,7 @@ public final class NodeCore implements PeerEvents {
                 mempool.chainChanged(change, clock.millis());
                 listener.chainChanged(change, from);
                 relay.chainChanged(change);
+                proposals.chainChanged(change);
                 synchroniser.joined(change.connected());
                 for (Block block : change.connected()) {
                     tips.joined(block);
@@ -394,6 +406,7 @@ public final class NodeCore implements PeerEvents {
         tips.announceToAll();
         mempool.tick(clock.millis());
         relay.tick();
+        proposals.tick();
         synchroniser.tick();
         join.tick();
         bases.tick();
@@ -404,6 +417,7 @@ public final class NodeCore implements PeerEvents {
     private void joined() {
         if (chain.baseHeight() > 0) {
             mempool.baseInstalled(clock.millis());
+            proposals.baseInstalled();
             listener.baseInstalled(chain.head());
             tips.headChanged(true);
             synchroniser.headChanged();

@@ -46,7 +46,7 @@ final class DeferredTransactions {
     /** Whether a new block may make the transaction acceptable. */
     static boolean mayChange(Transaction transaction, RejectionReason reason) {
         return switch (reason) {
-            case INSUFFICIENT_FUNDS, NONCE_TOO_FAR_AHEAD, UNKNOWN_VERSION -> true;
+            case INSUFFICIENT_FUNDS, NONCE_TOO_FAR_AHEAD, UNKNOWN_VERSION, WRONG_POLICY -> true;
             // The block that makes the other transaction fail may not have arrived here.
             case REPLACEMENT_FEE_TOO_LOW -> transaction instanceof AssetTransaction;
             default -> dependsOnAssets(reason);

@@ -66,7 +66,7 @@ final class AdmissionPlanner {
     /**
      * Whether a transaction of version 2 replaces another although it pays no more. Its sender may have no coins.
      *
-     * <p>One without operations may do so at the same fee, because this node may not have seen the block that makes the
+     * <p>A cancellation may do so at the same fee, because this node may not have seen the block that makes the
      * other one fail. The way back needs a higher fee, so this cannot be repeated. Otherwise the other one must be
      * unminable, and this one valid.
      */
@@ -74,9 +74,7 @@ final class AdmissionPlanner {
         if (!(offered instanceof AssetTransaction next && present.transaction() instanceof AssetTransaction other)) {
             return false;
         }
-        if (next.operations().isEmpty()
-                && !other.operations().isEmpty()
-                && !next.fee().isLessThan(other.fee())) {
+        if (next.isCancellation() && !other.isCancellation() && !next.fee().isLessThan(other.fee())) {
             return true;
         }
         SenderQueue queue = present.queue();

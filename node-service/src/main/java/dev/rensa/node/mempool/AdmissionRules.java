@@ -5,6 +5,7 @@ import dev.rensa.node.chain.LedgerClock;
 import dev.rensa.protocol.block.RulesVersion;
 import dev.rensa.protocol.execution.BlockContext;
 import dev.rensa.protocol.execution.OperationRules;
+import dev.rensa.protocol.execution.PolicyRules;
 import dev.rensa.protocol.execution.Reservation;
 import dev.rensa.protocol.genesis.Genesis;
 import dev.rensa.protocol.money.Amount;
@@ -64,6 +65,11 @@ final class AdmissionRules {
             return reject(
                     RejectionReason.FEE_BELOW_MINIMUM,
                     "the fee is " + transaction.fee() + "; this network's genesis requires at least " + minimumFee);
+        }
+        // R-J7: also behind a nonce gap. A stranger could otherwise replace or block the transactions of any account.
+        Optional<Rejection> foreign = PolicyRules.check(transaction, chain);
+        if (foreign.isPresent()) {
+            return foreign;
         }
         int blockBytes = chain.genesis().maxBlockBytes();
         if (transaction.size() > blockBytes) {

@@ -8,6 +8,7 @@ import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.crypto.TransactionId;
 import dev.rensa.protocol.execution.BlockContext;
+import dev.rensa.protocol.execution.PolicyRules;
 import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.protocol.verdict.Rejection;
 import java.util.ArrayList;
@@ -364,6 +365,15 @@ public final class Mempool {
             }
         }
         queues.forEach(this::settle);
+        queues.forEach(this::dropFormerSigners);
+    }
+
+    /** R-J7: all transactions of a sender were admitted under one policy, so the last one speaks for them all. */
+    private void dropFormerSigners(SenderQueue queue) {
+        if (!queue.isEmpty()) {
+            PolicyRules.check(queue.last().transaction(), chain)
+                    .ifPresent(why -> queue.all().reversed().forEach(entry -> evict(entry, why)));
+        }
     }
 
     private void restore(Transaction transaction, FollowedChange change) {

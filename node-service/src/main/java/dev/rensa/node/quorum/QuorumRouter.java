@@ -48,7 +48,8 @@ final class QuorumRouter {
             case Message.AnnounceTransactions _,
                     Message.GetTransactions _,
                     Message.Transactions _,
-                    Message.PushedTransactions _ -> {
+                    Message.PushedTransactions _,
+                    Message.SharedProposal _ -> {
                 node.received(peer.certified(), message);
                 return false;
             }

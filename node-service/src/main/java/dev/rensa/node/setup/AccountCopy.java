@@ -17,6 +17,7 @@ import dev.rensa.protocol.genesis.InvalidGenesisException;
 import dev.rensa.protocol.money.Amount;
 import dev.rensa.protocol.state.AccountState;
 import dev.rensa.protocol.state.AssetState;
+import dev.rensa.protocol.state.ChangedPolicy;
 import dev.rensa.protocol.state.HashedEntry;
 import dev.rensa.protocol.state.KnownAccount;
 import dev.rensa.protocol.state.KnownAccountKey;
@@ -175,8 +176,12 @@ record AccountCopy(
         /** Nonces are not copied. An issuer that has spent its coins could not send without a marker. */
         List<HashedEntry> assetEntries() {
             if (state.changed().stream().noneMatch(AssetState.class::isInstance)) {
-                // Holds of coins have marked their payees, which matters to nobody in the copy.
-                return List.of();
+                // Holds of coins have marked their payees, which matters to nobody in the copy. But without the changed
+                // policies, former signers would control their accounts again.
+                return state.changed().stream()
+                        .filter(ChangedPolicy.class::isInstance)
+                        .map(HashedEntry.class::cast)
+                        .toList();
             }
             for (StateEntry entry : state.changed()) {
                 if (entry instanceof AssetState asset) {

@@ -18,6 +18,7 @@ import dev.rensa.protocol.money.Amount;
 import dev.rensa.protocol.quorum.FaultTolerance;
 import dev.rensa.protocol.quorum.Validators;
 import dev.rensa.protocol.state.AssetState;
+import dev.rensa.protocol.state.ChangedPolicy;
 import dev.rensa.protocol.text.Printable;
 import java.io.PrintWriter;
 import java.net.URI;
@@ -150,7 +151,7 @@ final class GenesisCommand implements Callable<Integer> {
             names = "--rules",
             paramLabel = "N",
             description =
-                    "version of the rules: 4 has joint accounts and holds, 3 refunds, 2 assets (default: ${DEFAULT-VALUE})")
+                    "version of the rules: 5 has changing signers, 4 joint accounts and holds, 3 refunds, 2 assets (default: ${DEFAULT-VALUE})")
     private int rules = RulesVersion.NEWEST;
 
     @Option(
@@ -343,6 +344,11 @@ final class GenesisCommand implements Callable<Integer> {
     /** Ledger time must not go back, or expired lots would be valid again. */
     private long startAfter(AccountCopy copy) {
         long now = clock.millis();
+        if (rules < RulesVersion.POLICY_CHANGES
+                && copy.assetEntries().stream().anyMatch(ChangedPolicy.class::isInstance)) {
+            throw new SetupException("A joint account of that network has changed its signers, which --rules " + rules
+                    + " would undo: leave it out.");
+        }
         if (!copy.assetEntries().isEmpty() && rules < RulesVersion.ASSETS) {
             throw new SetupException("That network has assets, which --rules " + rules + " would lose: leave it out.");
         }

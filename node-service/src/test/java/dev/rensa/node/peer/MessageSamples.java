@@ -1,5 +1,6 @@
 package dev.rensa.node.peer;
 
+import dev.rensa.node.fuzz.JointSamples;
 import dev.rensa.node.peer.message.Message;
 import dev.rensa.node.peer.message.PeerAddress;
 import dev.rensa.node.peer.message.ShortIds;
@@ -14,6 +15,7 @@ import dev.rensa.protocol.money.Amount;
 import dev.rensa.protocol.state.AccountState;
 import dev.rensa.protocol.state.BucketRoots;
 import dev.rensa.protocol.state.StateBucket;
+import dev.rensa.protocol.transaction.JointDraft;
 import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.protocol.transaction.TransferBody;
 import dev.rensa.protocol.verdict.RejectionReason;
@@ -55,6 +57,8 @@ public final class MessageSamples {
         samples.put(
                 "pushed-transactions",
                 new Message.PushedTransactions(List.of(transaction(0, ""), transaction(1, "連鎖"))));
+        JointDraft draft = JointDraft.of(JointSamples.payment(hash("x"), 1, JointSamples.ACCOUNT), JointSamples.SECOND);
+        samples.put("shared-proposal", new Message.SharedProposal(JointSamples.propose(draft, hash("x"), 2, 4)));
         samples.put("transactions-gone", new Message.TransactionsGone(ShortIds.of(-1, 0)));
         samples.put("want-relay", new Message.WantRelay(true));
         samples.put("announce-tip", new Message.AnnounceTip(header(3), new Work(BigInteger.TWO.pow(255))));

@@ -39,8 +39,10 @@ class ConsensusMutantsTest {
             "protocol.execution.HoldRules | this.sender = sender; | this.sender = (sender);");
 
     /** They must catch the mutants of the protocol. */
-    private static final List<String> PROTOCOL_TESTS =
-            List.of("dev.rensa.protocol.joint.JointTransactionTest", "dev.rensa.protocol.execution.AssetModelTest");
+    private static final List<String> PROTOCOL_TESTS = List.of(
+            "dev.rensa.protocol.joint.JointTransactionTest",
+            "dev.rensa.protocol.execution.PolicyChangeTest",
+            "dev.rensa.protocol.execution.AssetModelTest");
 
     /** The model is random, so it plays more ledgers than usual. */
     private static final int MODEL_LEDGERS = 150;
@@ -59,6 +61,7 @@ class ConsensusMutantsTest {
             RestoreRulesTest.class,
             RulesSwitchTest.class,
             JointAccountTest.class,
+            SignerChangeTest.class,
             LedgerTimeTest.class,
             UnknownRulesTest.class,
             ValidatorOperationTest.class,

@@ -100,9 +100,7 @@ public class AccountReader {
     /** The signers of a joint account. Its address does not reveal them, so they are known once it has sent. */
     public Optional<JointView> policy(String address) {
         PublicKey key = Inputs.account(address, chain.cursor().genesis().addressPrefix());
-        return queries.newestSentBy(key)
-                .flatMap(sent -> sent.transaction().joint())
-                .map(JointView::of);
+        return queries.newestSentBy(key).flatMap(sent -> JointView.of(sent.transaction()));
     }
 
     /** The symbols of the assets in an account's newest operations. */

@@ -157,7 +157,7 @@ final class Delivery {
         if (proposal.isBodyOf(transaction)) {
             return isFirst && transaction.equals(proposal.transaction()) ? Outcome.FINAL : Outcome.REPEATED;
         }
-        return proof.recipient().isEmpty() && proof.operations().isEmpty() ? Outcome.CANCELLED : Outcome.NONCE_TAKEN;
+        return proof.isCancellation() ? Outcome.CANCELLED : Outcome.NONCE_TAKEN;
     }
 
     /** Empty if the node never had it, or has pruned it. */

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.function.Function;
 
 /**
- * The steps that need a node: creating an account, proposing and submitting. Showing and signing need none.
+ * The steps that need a node: creating an account, proposing, sharing and submitting. Showing and signing need none.
  *
  * <pre>{@code
  * try (JointLedger ledger = JointLedger.at("http://127.0.0.1:8081")) {
@@ -57,10 +57,29 @@ public final class JointLedger implements AutoCloseable {
         return JointAccount.create(node.apply(HttpCall.get("genesis")), rules(status()), policy);
     }
 
-    /** Begins a proposal. */
+    /** Begins a proposal under the account's present signers. */
     public ProposalOrder propose(JointAccount account) {
         JointAccount.requireRules(rules(statusIn(account)));
         return new ProposalOrder(node, account, null, null);
+    }
+
+    /** The account's present signers, and the open proposals in the node's queue. */
+    public OpenProposals open(JointAccount account) {
+        JsonObject ledger = statusIn(account).object("ledger");
+        return new NodeQueue(node, account).open(ledger.instant("timeMillis"));
+    }
+
+    /**
+     * Puts a proposal into the queue, where the other members see it. A present signer must have signed it. A member's
+     * wallet service submits it once it has enough signatures.
+     *
+     * @return a copy that also has the signatures that the node knows
+     * @throws dev.rensa.client.error.RefusalException if the node refuses it now
+     */
+    public Proposal share(Proposal proposal) {
+        JointAccount.requireRules(rules(statusIn(proposal.account())));
+        return proposal.withSignaturesOf(node.apply(
+                HttpCall.of("POST", "proposals").body(proposal.toQueueEntry()).repeatable()));
     }
 
     /**

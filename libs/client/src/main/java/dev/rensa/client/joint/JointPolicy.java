@@ -17,6 +17,7 @@ import java.util.stream.Collectors;
 public record JointPolicy(int required, List<Signer> signers) {
 
     private static final int MAX_SIGNERS = 15;
+    private static final int SIGNATURE_BYTES = 64;
 
     /** Throws {@link JointException} if the numbers do not fit, or a key or a name occurs twice. */
     public JointPolicy {
@@ -41,9 +42,14 @@ public record JointPolicy(int required, List<Signer> signers) {
         return signers.stream().map(part).distinct().count() < signers.size();
     }
 
-    /** The 32 bytes that its addresses hold, in hexadecimal digits. */
+    /** The 32 bytes of the account that begins with this policy, in hexadecimal digits. */
     public String account() {
         return ProvenNetwork.tagged("rensa/joint", bytes());
+    }
+
+    /** The bytes that it takes in a transaction, with the bits of the signers and their signatures. */
+    int signedSize() {
+        return bytes().length() / 2 + Short.BYTES + required * SIGNATURE_BYTES;
     }
 
     String bytes() {

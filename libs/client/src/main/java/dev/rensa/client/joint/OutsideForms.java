@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  * Reads public keys and signatures as OpenSSL, PKCS#11 devices and cloud key services write them. One input can have
  * several readings, such as hexadecimal digits and base64. The curve decides for a key, and verification for a signature.
  */
-final class OutsideForms {
+public final class OutsideForms {
 
     private static final HexFormat HEX = HexFormat.of();
     private static final int DIGITS = 64;
@@ -77,8 +77,8 @@ final class OutsideForms {
                 .map(same -> (y.testBit(0) ? "03" : "02") + point.group(3));
     }
 
-    /** Each {@code r ‖ s} that the input can mean, with the lower s. */
-    static List<String> signatures(byte[] input) {
+    /** Each {@code r ‖ s} that the input can mean, with the lower s, in hexadecimal digits. */
+    public static List<String> signatures(byte[] input) {
         List<String> found = new ArrayList<>();
         // The text output of a key service has the signature between other words.
         Stream<String> words = SPACE.splitAsStream(textOf(input)).flatMap(OutsideForms::ofText);

@@ -8,11 +8,13 @@ import dev.rensa.client.receipt.SignerCurve;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.HexFormat;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An unsigned transaction of a joint account, with the signatures so far. Its JSON is the file that signers pass on.
@@ -39,23 +41,42 @@ public final class Proposal {
     private final JsonObject content;
     private final List<String> terms;
 
+    /** Null unless it changes the signers. */
+    private final @Nullable JointPolicy next;
+
     /** By the signers' keys. */
     private final Map<String, String> signatures;
 
-    Proposal(JointAccount account, String unsigned, List<String> definitions, Map<String, String> signatures) {
-        this.account = account;
+    /**
+     * Decodes the signed bytes. Those of a later policy name that policy. It needs no proof, because the signatures are
+     * worthless unless it is the account's present one.
+     */
+    Proposal(JointAccount known, String unsigned, List<String> definitions) {
         this.unsigned = unsigned;
         this.definitions = List.copyOf(definitions);
-        this.signatures = Map.copyOf(signatures);
-        this.content = account.network().decodeUnsigned(unsigned, definitions);
-        if (!content.text("sender").equals(account.address())) {
+        this.signatures = Map.of();
+        this.content = known.network().decodeUnsigned(unsigned, definitions);
+        if (!content.text("sender").equals(known.address())) {
             throw new JointException(
                     "wrong-account",
                     "This proposal spends from " + content.text("sender") + ", not from your joint account "
-                            + account.address() + ".");
+                            + known.address() + ".");
         }
+        JsonObject policies = content.findObject("joint").orElse(JsonObject.EMPTY);
+        this.account = known.under(policies);
+        this.next = policies.findObject("next").map(known::named).orElse(null);
         // Nobody may sign what cannot be shown, so an unknown operation fails here.
-        this.terms = ProposalText.terms(account, content);
+        this.terms = ProposalText.terms(account, content, next);
+    }
+
+    private Proposal(Proposal copy, Map<String, String> signatures) {
+        this.account = copy.account;
+        this.unsigned = copy.unsigned;
+        this.definitions = copy.definitions;
+        this.content = copy.content;
+        this.terms = copy.terms;
+        this.next = copy.next;
+        this.signatures = Map.copyOf(signatures);
     }
 
     /**
@@ -81,7 +102,7 @@ public final class Proposal {
                         "This proposal is for the network " + file.text("networkHash") + ", but your account is in "
                                 + account.networkHash() + ".");
             }
-            Proposal bare = new Proposal(account, unsigned, file.texts("definitions"), Map.of());
+            Proposal bare = new Proposal(account, unsigned, file.texts("definitions"));
             return bare.with(bare.verified(file.object("signatures")));
         } catch (IllegalArgumentException e) {
             throw new JointException(
@@ -91,8 +112,7 @@ public final class Proposal {
     }
 
     private Map<String, String> verified(JsonObject byKey) {
-        Set<String> keys =
-                Set.copyOf(account.policy().signers().stream().map(Signer::key).toList());
+        Set<String> keys = Set.copyOf(signers().stream().map(Signer::key).toList());
         Map<String, String> valid = new HashMap<>();
         for (String key : byKey.names()) {
             if (!keys.contains(key) || !SignerCurve.verify(key, digestDigits(), byKey.text(key))) {
@@ -101,6 +121,27 @@ public final class Proposal {
             valid.put(key, byKey.text(key));
         }
         return valid;
+    }
+
+    /** The form in which a node's queue takes it. */
+    JsonObject toQueueEntry() {
+        return JsonObject.EMPTY
+                .with("draft", account.draftOf(unsigned))
+                .with(
+                        "signatures",
+                        signed().stream()
+                                .map(Signer::key)
+                                .map(key -> JsonObject.EMPTY.with("key", key).with("signature", signatures.get(key)))
+                                .toList());
+    }
+
+    /** A copy with the signatures of a queue's entry. Throws {@link IllegalArgumentException} if one is wrong. */
+    Proposal withSignaturesOf(JsonObject entry) {
+        JsonObject byKey = JsonObject.EMPTY;
+        for (JsonObject signed : entry.list("signatures", it -> it)) {
+            byKey = byKey.with(signed.text("key"), signed.text("signature"));
+        }
+        return with(verified(byKey));
     }
 
     /** It finds accidents in a file without signatures. Against intent, signers read {@link #describe}. */
@@ -135,7 +176,7 @@ public final class Proposal {
         return content;
     }
 
-    /** The account that would pay. */
+    /** The account that would pay, under the policy that signs this proposal. */
     public JointAccount account() {
         return account;
     }
@@ -164,16 +205,40 @@ public final class Proposal {
         return HexFormat.of().parseHex(digestDigits());
     }
 
+    /** The policy that the account gets; empty unless this changes the signers. */
+    public Optional<JointPolicy> nextPolicy() {
+        return Optional.ofNullable(next);
+    }
+
+    /** Who can sign: the present signers, and in a change also the new ones. */
+    public List<Signer> signers() {
+        Map<String, Signer> byKey = new LinkedHashMap<>();
+        policies().forEach(policy -> policy.signers().forEach(signer -> byKey.putIfAbsent(signer.key(), signer)));
+        return List.copyOf(byKey.values());
+    }
+
+    private List<JointPolicy> policies() {
+        return next == null ? List.of(account.policy()) : List.of(account.policy(), next);
+    }
+
     /** Who has signed. */
     public List<Signer> signed() {
-        return account.policy().signers().stream()
+        return signedOf(signers());
+    }
+
+    private List<Signer> signedOf(List<Signer> candidates) {
+        return candidates.stream()
                 .filter(signer -> signatures.containsKey(signer.key()))
                 .toList();
     }
 
-    /** How many more signatures it needs. */
+    /** How many more signatures it needs at least. A change needs enough of the present and of the new signers. */
     public int missing() {
-        return Math.max(0, account.policy().required() - signatures.size());
+        return policies().stream().mapToInt(this::missingOf).max().orElseThrow();
+    }
+
+    int missingOf(JointPolicy policy) {
+        return Math.max(0, policy.required() - signedOf(policy.signers()).size());
     }
 
     /**
@@ -191,7 +256,7 @@ public final class Proposal {
                             + " or the JSON of a key service.");
         }
         for (String candidate : candidates) {
-            for (Signer signer : account.policy().signers()) {
+            for (Signer signer : signers()) {
                 if (SignerCurve.verify(signer.key(), digestDigits(), candidate)) {
                     return with(Map.of(signer.key(), candidate));
                 }
@@ -224,39 +289,58 @@ public final class Proposal {
      * @throws JointException if that is another proposal
      */
     public Proposal combine(Proposal other) {
-        if (!digestDigits().equals(other.digestDigits())) {
+        if (!isCopyOf(other)) {
             throw new JointException("other-proposal", "These are different proposals, not copies of one.");
         }
         return with(other.signatures);
     }
 
+    boolean isCopyOf(Proposal other) {
+        return digestDigits().equals(other.digestDigits());
+    }
+
     private Proposal with(Map<String, String> more) {
         Map<String, String> all = new HashMap<>(more);
         all.putAll(signatures);
-        return new Proposal(account, unsigned, definitions, all);
+        return new Proposal(this, all);
     }
 
     /** The bytes for a node. They must have exactly the required signatures, so the first ones are taken. */
     String transaction() {
-        JointPolicy policy = account.policy();
         if (missing() > 0) {
             throw new JointException(
                     "too-few-signatures",
-                    "This proposal has " + signatures.size() + " of the " + policy.required()
-                            + " signatures that it needs. Nothing was sent.");
+                    "This proposal lacks signatures: it needs " + ProposalText.need(this) + ". Nothing was sent.");
         }
-        int bits = 0;
-        StringBuilder chosen = new StringBuilder();
-        for (Signer signer : signed().subList(0, policy.required())) {
-            bits |= 1 << policy.signers().indexOf(signer);
-            chosen.append(signatures.get(signer.key()));
+        StringBuilder bytes = new StringBuilder(beforePolicies());
+        for (JointPolicy policy : policies()) {
+            List<Signer> chosen = signedOf(policy.signers()).subList(0, policy.required());
+            int bits = chosen.stream()
+                    .mapToInt(signer -> 1 << policy.signers().indexOf(signer))
+                    .sum();
+            bytes.append(policy.bytes()).append(HexFormat.of().toHexDigits((short) bits));
+            chosen.forEach(signer -> bytes.append(signatures.get(signer.key())));
         }
-        return unsigned + policy.bytes() + HexFormat.of().toHexDigits((short) bits) + chosen;
+        return bytes.toString();
+    }
+
+    /** The version, the body, and a revision if the version has one. */
+    private String beforePolicies() {
+        String draft = account.draftOf(unsigned);
+        int policyDigits =
+                policies().stream().mapToInt(policy -> policy.bytes().length()).sum();
+        return draft.substring(0, draft.length() - policyDigits);
     }
 
     /** Whether a signed transaction has this content, whoever has signed it. */
     boolean isBodyOf(String transaction) {
-        return transaction.startsWith(unsigned);
+        int position = beforePolicies().length();
+        boolean isSame = transaction.startsWith(beforePolicies());
+        for (JointPolicy policy : policies()) {
+            isSame &= transaction.startsWith(policy.bytes(), position);
+            position += 2 * policy.signedSize();
+        }
+        return isSame;
     }
 
     String digestDigits() {

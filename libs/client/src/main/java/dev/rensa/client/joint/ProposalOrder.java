@@ -10,19 +10,21 @@ import dev.rensa.client.request.NewHold;
 import dev.rensa.client.request.Operation;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes a proposal with the account's next nonce and the least fee. It sends nothing, and reserves nothing. A proposal
- * has no deadline, because signing can take days. Immutable.
+ * Makes a proposal with the least fee, and with the first nonce that no proposal in the node's queue has. It sends
+ * nothing, and reserves nothing. A proposal has no deadline, because signing can take days. Immutable.
  */
 @CheckReturnValue
 public final class ProposalOrder {
 
     private static final int COINS_VERSION = 3;
     private static final int ASSETS_VERSION = 4;
+    private static final int REVISED_COINS_VERSION = 5;
+    private static final int REVISED_ASSETS_VERSION = 6;
+    private static final int CHANGE_VERSION = 7;
     private static final long NO_DEADLINE = 0;
     private static final int NETWORK_ID_DIGITS = 8;
 
@@ -30,6 +32,36 @@ public final class ProposalOrder {
     private final JointAccount account;
     private final @Nullable Long nonce;
     private final @Nullable Coins fee;
+
+    /**
+     * What the node says when a proposal is made.
+     *
+     * @param present the account under its present policy
+     * @param nonce the one that the proposal gets
+     */
+    private record State(JsonObject balances, JointAccount present, long nonce) {
+
+        long number(String field) {
+            return balances.number(field);
+        }
+
+        boolean isRevised() {
+            return present.revision() > 0;
+        }
+
+        /** R-J6: versions from 5 on sign the policy too. */
+        String withPolicy(BodyWriter body) {
+            return body.u64(present.revision()).toHex() + present.policy().bytes();
+        }
+
+        void requireRoom(int bytesBesidePolicy) {
+            if (!present.fitsIntoBlock(bytesBesidePolicy)) {
+                throw new JointException(
+                        "size-limit",
+                        "This proposal does not fit into a block. Use fewer operations or signers, or shorter memos.");
+            }
+        }
+    }
 
     ProposalOrder(
             Function<HttpCall, JsonObject> node, JointAccount account, @Nullable Long nonce, @Nullable Coins fee) {
@@ -39,7 +71,7 @@ public final class ProposalOrder {
         this.fee = fee;
     }
 
-    /** Chooses the nonce. While a proposal is open, the next one needs that proposal's nonce plus one. */
+    /** Chooses the nonce, for example to follow a proposal that is not in the queue. */
     public ProposalOrder nonce(long chosen) {
         return new ProposalOrder(node, account, chosen, fee);
     }
@@ -54,20 +86,20 @@ public final class ProposalOrder {
         if (amount.mon() <= 0) {
             throw new IllegalArgumentException("the amount must be above 0");
         }
-        JsonObject state = state();
+        State state = state();
         Coins paid = feeOf(minimumFee());
         if (amount.mon() > Long.MAX_VALUE - paid.mon()) {
             throw new IllegalArgumentException(
                     "amount and fee together may be at most " + Coins.ofMon(Long.MAX_VALUE) + " coins");
         }
-        BodyWriter body = begin(COINS_VERSION, state)
+        BodyWriter body = begin(state.isRevised() ? REVISED_COINS_VERSION : COINS_VERSION, state)
                 .party(Party.parse(recipient, account.network()))
                 .u64(amount.mon())
                 .u64(paid.mon())
                 .u64(NO_DEADLINE)
                 .memo(memo);
         requireCoins(state, amount.plus(paid));
-        return proposal(body, List.of());
+        return proposal(state, body, List.of());
     }
 
     /**
@@ -78,7 +110,7 @@ public final class ProposalOrder {
         if (operations.length == 0) {
             throw new IllegalArgumentException("a proposal needs an operation");
         }
-        JsonObject state = state();
+        State state = state();
         List<Step> steps = OperationPlanner.plan(ledger(state), List.of(operations));
         // R-A4: each definition costs one coin.
         Coins definitions =
@@ -91,8 +123,8 @@ public final class ProposalOrder {
      * wallet service releases it afterwards, so propose {@link #release}, or let any other account do that.
      */
     public Proposal hold(NewHold hold, String memo) {
-        JsonObject state = state();
-        return ofHold(state, planner -> planner.place(hold, memo, nonceIn(state)));
+        State state = state();
+        return ofHold(state, planner -> planner.place(hold, memo, state.nonce()));
     }
 
     /** Proposes to take coins from a hold without a price. It must be submitted before the hold's deadline. */
@@ -115,7 +147,7 @@ public final class ProposalOrder {
         return ofHold(state(), planner -> planner.release(holdId));
     }
 
-    private Proposal ofHold(JsonObject state, Function<HoldPlanner, HoldPlanner.Plan> planning) {
+    private Proposal ofHold(State state, Function<HoldPlanner, HoldPlanner.Plan> planning) {
         HoldPlanner.Plan plan = planning.apply(new HoldPlanner(ledger(state)));
         Coins paid = feeOf(minimumFee());
         // The payer of an offer chooses its price, which may have no sum with the fee.
@@ -126,13 +158,36 @@ public final class ProposalOrder {
         return ofSteps(state, List.of(plan.step()), paid);
     }
 
+    /**
+     * Proposes other signers for the same address. It needs enough signatures of the present signers, and enough of the
+     * next ones. Once it is carried out, the present policy and all its other proposals are void.
+     */
+    public Proposal changeSigners(JointPolicy next) {
+        long rules = node.apply(HttpCall.get("status")).object("ledger").number("rules");
+        if (rules < JointAccount.RULES_OF_CHANGES) {
+            throw new JointException(
+                    "needs-rules",
+                    "Signers can change from rules " + JointAccount.RULES_OF_CHANGES
+                            + " on, and this network has rules " + rules
+                            + " (docs/operate/upgrades.md#upgrade-the-rules).");
+        }
+        State state = state();
+        Coins paid = feeOf(minimumFee());
+        BodyWriter body =
+                begin(CHANGE_VERSION, state).u64(paid.mon()).u64(NO_DEADLINE).sized(new BodyWriter());
+        requireCoins(state, paid);
+        requireKnown(state);
+        state.requireRoom(body.length() + Long.BYTES + next.signedSize());
+        return new Proposal(account, state.withPolicy(body) + next.bytes(), List.of());
+    }
+
     /** Proposes a transaction that only uses the nonce of another proposal. It needs as many signers as a payment. */
     public Proposal cancel(Proposal other) {
         if (!other.account().address().equals(account.address())) {
             throw new JointException("wrong-account", "That proposal belongs to another account.");
         }
         ProposalOrder order = nonce(other.nonce());
-        JsonObject state = order.state();
+        State state = order.state();
         // A node replaces a waiting transaction only for a tenth more.
         long offered = other.content().number("fee");
         long replacing = Math.max(minimumFee().mon(), offered + offered / 10 + 1);
@@ -155,14 +210,17 @@ public final class ProposalOrder {
         return order.ofSteps(state, List.of(), fee == null && mayWait ? Coins.ofMon(replacing) : feeOf(minimumFee()));
     }
 
-    private Proposal ofSteps(JsonObject state, List<Step> steps, Coins paid) {
+    private Proposal ofSteps(State state, List<Step> steps, Coins paid) {
         BodyWriter operations = new BodyWriter();
         steps.forEach(step -> step.write(operations));
-        BodyWriter body =
-                begin(ASSETS_VERSION, state).u64(paid.mon()).u64(NO_DEADLINE).sized(operations);
+        BodyWriter body = begin(state.isRevised() ? REVISED_ASSETS_VERSION : ASSETS_VERSION, state)
+                .u64(paid.mon())
+                .u64(NO_DEADLINE)
+                .sized(operations);
         requireCoins(state, paid);
         requireKnown(state);
         return proposal(
+                state,
                 body,
                 steps.stream()
                         .flatMap(step -> step.assets().stream())
@@ -170,23 +228,20 @@ public final class ProposalOrder {
                         .toList());
     }
 
-    private Proposal proposal(BodyWriter body, List<Definition> assets) {
-        if (!account.fitsIntoBlock(body.length())) {
-            throw new JointException(
-                    "size-limit", "This proposal does not fit into a block. Use fewer operations or shorter memos.");
-        }
+    private Proposal proposal(State state, BodyWriter body, List<Definition> assets) {
+        state.requireRoom(body.length() + (state.isRevised() ? Long.BYTES : 0));
         List<String> definitions = assets.stream()
                 .map(asset -> asset.write(new BodyWriter()).toHex())
                 .toList();
-        return new Proposal(account, body.toHex(), definitions, Map.of());
+        return new Proposal(account, state.isRevised() ? state.withPolicy(body) : body.toHex(), definitions);
     }
 
-    private LedgerView ledger(JsonObject state) {
+    private LedgerView ledger(State state) {
         return new LedgerView(node, account, isNext(state));
     }
 
     /** R-A3: where fees are 0, the ledger refuses the operations of an account that has never had anything. */
-    private void requireKnown(JsonObject state) {
+    private void requireKnown(State state) {
         if (isNext(state)
                 && state.number("balance") == 0
                 && state.number("nextNonce") == 0
@@ -198,7 +253,9 @@ public final class ProposalOrder {
         }
     }
 
-    private JsonObject state() {
+    private State state() {
+        // The queue is read first, so that a proposal which is carried out meanwhile does not leave its nonce free.
+        NodeQueue queue = new NodeQueue(node, account);
         JsonObject state = node.apply(HttpCall.get("accounts", account.address()));
         if (nonce != null && nonce < state.number("nextNonce")) {
             throw new JointException(
@@ -206,19 +263,16 @@ public final class ProposalOrder {
                     "The nonce " + nonce + " is used already, and the next one is " + state.number("nextNonce")
                             + ". Submitting a proposal with a used nonce tells what became of it.");
         }
-        return state;
+        return new State(
+                state, queue.account(), nonce == null ? queue.freeNonceFrom(state.number("pendingNextNonce")) : nonce);
     }
 
-    private BodyWriter begin(int version, JsonObject state) {
+    private BodyWriter begin(int version, State state) {
         return new BodyWriter()
                 .u8(version)
                 .bytes(HexFormat.of().parseHex(account.networkHash(), 0, NETWORK_ID_DIGITS))
                 .party(Party.parse(account.address(), account.network()))
-                .u64(nonceIn(state));
-    }
-
-    private long nonceIn(JsonObject state) {
-        return nonce == null ? state.number("pendingNextNonce") : nonce;
+                .u64(state.nonce());
     }
 
     private Coins minimumFee() {
@@ -233,11 +287,11 @@ public final class ProposalOrder {
     }
 
     /** Otherwise earlier proposals come first, and today's ledger says little about this one. */
-    private boolean isNext(JsonObject state) {
-        return nonceIn(state) == state.number("nextNonce");
+    private boolean isNext(State state) {
+        return state.nonce() == state.number("nextNonce");
     }
 
-    private void requireCoins(JsonObject state, Coins needed) {
+    private void requireCoins(State state, Coins needed) {
         if ((nonce == null || isNext(state)) && needed.mon() > state.number("balance")) {
             throw new JointException(
                     "insufficient-funds",

@@ -11,6 +11,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Says in words what a signer agrees to. Each word comes from the signed bytes, from a definition whose hash they name,
@@ -54,17 +55,27 @@ final class ProposalText {
         text.row(
                 "signed by",
                 (names.isEmpty() ? "nobody" : names)
-                        + (proposal.missing() == 0
-                                ? "; that is enough"
-                                : "; it needs " + proposal.missing() + " more"));
+                        + (proposal.missing() == 0 ? "; that is enough" : "; it needs " + need(proposal)));
         return List.copyOf(text.lines);
     }
 
+    /** The signatures that a proposal lacks. */
+    static String need(Proposal proposal) {
+        int present = proposal.missingOf(proposal.account().policy());
+        return proposal.nextPolicy()
+                .map(next -> present + " more of the present signers, and " + proposal.missingOf(next)
+                        + " more of the next ones")
+                .orElse(present + " more");
+    }
+
     /** What the transaction does. Throws {@link IllegalArgumentException} for an operation that has no words here. */
-    static List<String> terms(JointAccount account, JsonObject content) {
+    static List<String> terms(JointAccount account, JsonObject content, @Nullable JointPolicy next) {
         ProposalText text = new ProposalText(account);
         if (content.has("recipient")) {
             text.payment(content);
+        } else if (next != null) {
+            text.change(next);
+            text.deadline(content);
         } else {
             text.operations(content);
         }
@@ -78,7 +89,23 @@ final class ProposalText {
         row("  hash", account.networkHash());
         row("account", account.address());
         JointPolicy policy = account.policy();
-        row("  needs", policy.required() + " of " + policy.signers().size() + " signers");
+        row(
+                "  needs",
+                policy.required() + " of " + policy.signers().size() + " signers"
+                        + (account.revision() == 0 ? "" : ", after change " + account.revision() + " of the signers"));
+    }
+
+    private void change(JointPolicy next) {
+        row("CHANGE", "the signers; the address stays, and all other open proposals end");
+        row("  then", next.required() + " of " + next.signers().size() + " signers must sign");
+        List<String> present =
+                account.policy().signers().stream().map(Signer::key).toList();
+        List<String> after = next.signers().stream().map(Signer::key).toList();
+        next.signers()
+                .forEach(signer -> row(present.contains(signer.key()) ? "  stays" : "  JOINS", signer.toString()));
+        account.policy().signers().stream()
+                .filter(signer -> !after.contains(signer.key()))
+                .forEach(signer -> row("  LEAVES", signer.toString()));
     }
 
     private void payment(JsonObject content) {
@@ -100,6 +127,10 @@ final class ProposalText {
             // The first ones may have scrolled out of sight.
             row("IN ALL", operations.size() + " operations; read each of them");
         }
+        deadline(content);
+    }
+
+    private void deadline(JsonObject content) {
         if (content.number("validUntilMillis") != 0) {
             row(
                     "deadline",

@@ -12,7 +12,7 @@ record ProofHeader(
         long slot,
         boolean endsEpoch) {
 
-    static final int NEWEST_RULES = 4;
+    static final int NEWEST_RULES = 5;
 
     private static final int BYTES = 160;
 

@@ -4,12 +4,15 @@ import dev.rensa.client.amount.Quantity;
 import dev.rensa.client.json.JsonObject;
 import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the signed transaction of a receipt into the fields that the wallet's API uses. */
@@ -35,19 +38,27 @@ final class ProvenContent {
             "release");
     private static final List<String> KINDS_OF_RULES_3 = List.of("refund", "revoke", "appoint");
     private static final String NO_SALE = "0".repeat(64);
+    private static final String OTHER_DEFINITIONS = "its definitions are not those of the transaction's assets";
     private static final int MAX_OPERATIONS = 100;
     private static final int MAX_MEMO_BYTES = 256;
     private static final long LAST_DAY = LocalDate.of(9999, 12, 31).toEpochDay();
 
     private final TrustedNetwork network;
 
-    /** The receipt's definitions by their ids, which are their hashes. */
+    /** The definitions by their ids, which are their hashes. */
     private final Map<String, JsonObject> definitions = new LinkedHashMap<>();
 
     private final Set<String> mentioned = new LinkedHashSet<>();
 
-    private ProvenContent(TrustedNetwork network) {
+    /** The bytes of every definition that was read, by its id. */
+    private final Map<String, String> definitionBytes = new HashMap<>();
+
+    /** Gives the bytes of an asset's definition that is neither in the receipt nor in the transaction. */
+    private final UnaryOperator<String> lookup;
+
+    private ProvenContent(TrustedNetwork network, UnaryOperator<String> lookup) {
         this.network = network;
+        this.lookup = lookup;
     }
 
     static JsonObject read(TrustedNetwork network, long version, byte[] transaction, List<String> definitions) {
@@ -56,30 +67,33 @@ final class ProvenContent {
 
     /** Reads what the signers of a joint account sign. */
     static JsonObject readUnsigned(TrustedNetwork network, byte[] transaction, List<String> definitions) {
-        ProofBytes in = new ProofBytes(transaction);
-        long first = in.unsigned(1);
-        ProofBytes.require(first == 3 || first == 4, "it is no transaction of a joint account");
-        JsonObject json = read(network, definitions, content -> content.body(first - 2, in, JsonObject.EMPTY));
-        in.end();
-        return json;
+        return read(network, definitions, content -> content.unsigned(transaction));
+    }
+
+    /** The definitions that {@link #readUnsigned} needs. */
+    static List<String> definitionsOf(TrustedNetwork network, byte[] transaction, UnaryOperator<String> lookup) {
+        ProvenContent content = new ProvenContent(network, lookup);
+        content.unsigned(transaction);
+        return content.mentioned.stream().map(content.definitionBytes::get).toList();
     }
 
     private static JsonObject read(
             TrustedNetwork network, List<String> definitions, Function<ProvenContent, JsonObject> reader) {
-        ProvenContent content = new ProvenContent(network);
-        List<String> ids = new ArrayList<>();
-        for (String definition : definitions) {
-            ProofBytes in = new ProofBytes(ProofBytes.unhex(definition));
-            JsonObject read = content.definition(in);
-            in.end();
-            content.definitions.put(read.text("id"), read);
-            ids.add(read.text("id"));
-        }
+        ProvenContent content = new ProvenContent(network, asset -> {
+            throw new IllegalArgumentException(OTHER_DEFINITIONS);
+        });
+        List<String> ids = definitions.stream().map(content::addDefinition).toList();
         JsonObject json = reader.apply(content);
-        ProofBytes.require(
-                ids.equals(List.copyOf(content.mentioned)),
-                "its definitions are not those of the transaction's assets");
+        ProofBytes.require(ids.equals(List.copyOf(content.mentioned)), OTHER_DEFINITIONS);
         return json;
+    }
+
+    /** Returns its id. */
+    private String addDefinition(String digits) {
+        ProofBytes in = new ProofBytes(ProofBytes.unhex(digits));
+        String id = definition(in).text("id");
+        in.end();
+        return id;
     }
 
     /** Whether a version of the rules has all its operations. */
@@ -89,33 +103,62 @@ final class ProvenContent {
                         || (rules < 4 && ProvenHold.KINDS.contains(kind)));
     }
 
+    /** The first version of the rules that has a joint account's transaction; 0 for another sender. */
+    static int rulesOfSender(JsonObject content) {
+        return content.findObject("joint")
+                .map(joint -> joint.has("revision") || joint.has("next") ? 5 : 4)
+                .orElse(0);
+    }
+
+    /** Whether a transaction has the body of version 1 or 2; 0 if its version is unknown. */
+    private static long bodyVersion(long first) {
+        return switch ((int) first) {
+            case 1, 3, 5 -> 1;
+            case 2, 4, 6, 7 -> 2;
+            default -> 0;
+        };
+    }
+
     private JsonObject transaction(long version, byte[] bytes) {
         ProofBytes in = new ProofBytes(bytes);
         long first = in.unsigned(1);
-        // A joint account sends the bodies of versions 1 and 2 as versions 3 and 4.
-        boolean isJoint = first == version + 2;
-        ProofBytes.require(isJoint || first == version, "its version is not that of its transaction");
+        ProofBytes.require(bodyVersion(first) == version, "its version is not that of its transaction");
         JsonObject json =
-                body(version, in, JsonObject.EMPTY.with("transactionId", ProofBytes.hex(ProofBytes.hash(bytes))));
-        byte[] sender = AddressText.key(network.addressPrefix(), json.text("sender"));
-        byte[] digest = ProofBytes.tagged("rensa/transaction", ProofBytes.unhex(network.hash()), in.since(0));
-        if (isJoint) {
-            json = json.with("joint", ProvenSigners.read(in, sender, digest));
-        } else {
+                body(first, in, JsonObject.EMPTY.with("transactionId", ProofBytes.hex(ProofBytes.hash(bytes))));
+        if (first == version) {
+            byte[] digest = ProofBytes.tagged("rensa/transaction", ProofBytes.unhex(network.hash()), in.since(0));
             ProofBytes.require(
-                    Bip340.verify(sender, digest, in.bytes(ProofBytes.SIGNATURE_BYTES)),
+                    Bip340.verify(senderOf(json), digest, in.bytes(ProofBytes.SIGNATURE_BYTES)),
                     "the transaction's signature is wrong");
+        } else {
+            json = json.with("joint", ProvenSigners.read(in, first, senderOf(json), network.hash()));
         }
         in.end();
         return json;
     }
 
+    private JsonObject unsigned(byte[] bytes) {
+        ProofBytes in = new ProofBytes(bytes);
+        long first = in.unsigned(1);
+        ProofBytes.require(first > 2 && bodyVersion(first) != 0, "it is no transaction of a joint account");
+        JsonObject json = body(first, in, JsonObject.EMPTY);
+        if (first >= ProvenSigners.FIRST_REVISED_VERSION) {
+            json = json.with("joint", ProvenSigners.readUnsigned(in, first, senderOf(json)));
+        }
+        in.end();
+        return json;
+    }
+
+    private byte[] senderOf(JsonObject content) {
+        return AddressText.key(network.addressPrefix(), content.text("sender"));
+    }
+
     /** Adds the fields between the version and the signature. */
-    private JsonObject body(long version, ProofBytes in, JsonObject fields) {
+    private JsonObject body(long first, ProofBytes in, JsonObject fields) {
         ProofBytes.require(
                 network.hash().startsWith(ProofBytes.hex(in.bytes(4))), "the transaction is for another network");
         JsonObject json = fields.with("sender", address(in)).with("nonce", in.u64());
-        if (version == 1) {
+        if (bodyVersion(first) == 1) {
             json = json.with("recipient", address(in))
                     .with("amount", in.u64())
                     .with("fee", in.u64())
@@ -127,6 +170,10 @@ final class ProvenContent {
                     .with("validUntilMillis", in.u64())
                     .with("operations", operations(new ProofBytes(in.sized16())));
             ProvenHold.requireSum(json.number("fee"), json.list("operations", it -> it));
+            ProofBytes.require(
+                    first != ProvenSigners.CHANGE_VERSION
+                            || json.list("operations", it -> it).isEmpty(),
+                    "a change of the policy has no operations");
         }
         return json;
     }
@@ -148,12 +195,12 @@ final class ProvenContent {
 
     /** Notes that an operation names an asset, and returns its definition. */
     private JsonObject mention(String asset) {
-        JsonObject definition = definitions.get(asset);
-        if (definition == null) {
-            throw new IllegalArgumentException("its definitions are not those of the transaction's assets");
-        }
+        ProofBytes.require(
+                definitions.containsKey(asset)
+                        || addDefinition(lookup.apply(asset)).equals(asset),
+                OTHER_DEFINITIONS);
         mentioned.add(asset);
-        return definition;
+        return Objects.requireNonNull(definitions.get(asset));
     }
 
     private JsonObject operation(String kind, ProofBytes in) {
@@ -214,6 +261,7 @@ final class ProvenContent {
         return day == Integer.MAX_VALUE ? null : LocalDate.ofEpochDay(day).toString();
     }
 
+    /** Reads a definition, and keeps it. */
     private JsonObject definition(ProofBytes in) {
         int start = in.position();
         JsonObject json = JsonObject.EMPTY
@@ -227,11 +275,15 @@ final class ProvenContent {
         ProofBytes.require(
                 json.text("symbol").matches("[A-Z][A-Z0-9]*") && json.number("decimals") <= 8 && flags < 8,
                 "a definition is not valid");
-        return json.with("cap", cap == 0 ? null : cap)
+        String id = ProofBytes.hex(ProofBytes.tagged("rensa/asset", in.since(start)));
+        JsonObject definition = json.with("cap", cap == 0 ? null : cap)
                 .with("transferable", (flags & 1) != 0)
                 .with("membersOnly", (flags & 2) != 0)
                 .with("controllable", (flags & 4) != 0)
-                .with("id", ProofBytes.hex(ProofBytes.tagged("rensa/asset", in.since(start))));
+                .with("id", id);
+        definitions.put(id, definition);
+        definitionBytes.put(id, ProofBytes.hex(in.since(start)));
+        return definition;
     }
 
     private String address(ProofBytes in) {

@@ -2,6 +2,7 @@ package dev.rensa.client.receipt;
 
 import dev.rensa.client.json.JsonObject;
 import java.util.List;
+import java.util.function.UnaryOperator;
 
 /**
  * Gives the package {@code joint} the addresses, hashes and decoder that receipts use. Applications do not need it. All
@@ -48,5 +49,14 @@ public final class ProvenNetwork {
      */
     public JsonObject decodeUnsigned(String transaction, List<String> definitions) {
         return ProvenContent.readUnsigned(network, ProofBytes.unhex(transaction), definitions);
+    }
+
+    /**
+     * The definitions that {@link #decodeUnsigned} needs.
+     *
+     * @param lookup gives the bytes of a definition for an asset's id. It need not be trusted
+     */
+    public List<String> definitionsOf(String transaction, UnaryOperator<String> lookup) {
+        return ProvenContent.definitionsOf(network, ProofBytes.unhex(transaction), lookup);
     }
 }

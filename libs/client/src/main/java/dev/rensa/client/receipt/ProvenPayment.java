@@ -61,6 +61,19 @@ public record ProvenPayment(JsonObject json) {
         return json.has("joint") ? json.object("joint").texts("signers") : List.of();
     }
 
+    /** The keys of a joint account's new signers, if the transaction has replaced them; otherwise empty. */
+    public List<String> nextSigners() {
+        return json.findObject("joint")
+                .flatMap(joint -> joint.findObject("next"))
+                .map(next -> next.texts("keys"))
+                .orElse(List.of());
+    }
+
+    /** Whether it has done nothing but use its nonce and pay its fee. */
+    public boolean isCancellation() {
+        return recipient().isEmpty() && operations().isEmpty() && nextSigners().isEmpty();
+    }
+
     /** The address that received the coins; empty if it has operations. */
     public Optional<String> recipient() {
         return json.findText("recipient");

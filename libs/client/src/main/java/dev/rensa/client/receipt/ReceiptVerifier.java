@@ -107,7 +107,8 @@ public final class ReceiptVerifier {
         ProofHeader block = headers.get(0);
         ProofBytes.require(block.rules() >= version, "the rules of its block have no assets");
         ProofBytes.require(
-                block.rules() >= 4 || !content.has("joint"), "the rules of its block have no joint accounts");
+                block.rules() >= ProvenContent.rulesOfSender(content),
+                "the rules of its block lack this transaction of a joint account");
         ProofBytes.require(
                 ProvenContent.fitsRules(content, block.rules()), "the rules of its block lack one of its operations");
         ProofBytes.require(

@@ -36,7 +36,6 @@ import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
@@ -180,8 +179,8 @@ class ProposalTest {
                         .toBytes());
         String unsigned = "04" + single.substring(2, single.length() - 128);
 
-        assertThatThrownBy(() -> new Proposal(
-                        account, unsigned, List.of(HexFormat.of().formatHex(definition.toBytes())), Map.of()))
+        assertThatThrownBy(() ->
+                        new Proposal(account, unsigned, List.of(HexFormat.of().formatHex(definition.toBytes()))))
                 .hasMessageContaining("cannot show its operation clear");
     }
 

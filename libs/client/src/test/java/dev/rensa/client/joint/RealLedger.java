@@ -4,6 +4,7 @@ import dev.rensa.client.error.RefusalException;
 import dev.rensa.client.http.HttpCall;
 import dev.rensa.client.json.JsonObject;
 import dev.rensa.protocol.address.Address;
+import dev.rensa.protocol.api.joint.ProposalsView.ChangedPolicyView;
 import dev.rensa.protocol.asset.AssetDefinition;
 import dev.rensa.protocol.asset.AssetFlag;
 import dev.rensa.protocol.asset.AssetId;
@@ -26,6 +27,7 @@ import dev.rensa.protocol.transaction.HoldTerms;
 import dev.rensa.protocol.transaction.Leg;
 import dev.rensa.protocol.transaction.Transaction;
 import java.net.URI;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HexFormat;
@@ -48,6 +50,9 @@ final class RealLedger implements StateReader {
     /** How many transactions of each account seem to wait for a block. */
     int waiting;
 
+    /** The entries of the queue of proposals. */
+    final List<JsonObject> queue = new ArrayList<>();
+
     private final String networkHash;
     private final Map<StateKey, StateEntry> entries = new LinkedHashMap<>();
 
@@ -67,7 +72,7 @@ final class RealLedger implements StateReader {
     }
 
     BlockContext context() {
-        return new BlockContext(JointAccount.RULES, timeMillis, genesis.coinSymbol());
+        return new BlockContext(JointAccount.RULES_OF_CHANGES, timeMillis, genesis.coinSymbol());
     }
 
     /** Carries a transaction out, or returns the code of its refusal. It checks no signature. */
@@ -95,12 +100,15 @@ final class RealLedger implements StateReader {
             case "status" ->
                 JsonObject.EMPTY
                         .with("networkHash", networkHash)
-                        .with("ledger", JsonObject.EMPTY.with("rules", 4).with("timeMillis", timeMillis));
+                        .with("ledger", JsonObject.EMPTY.with("rules", 5).with("timeMillis", timeMillis));
             case "assets" -> assetView(named(path[1]));
             case "holds" -> holdView(path[1]);
             case "accounts" -> {
                 PublicKey key = Address.parse(path[1], genesis.addressPrefix()).key();
-                yield path.length == 2 ? accountView(key) : lotsView(key, query(target));
+                if (path.length == 2) {
+                    yield accountView(key);
+                }
+                yield path[2].equals("lots") ? lotsView(key, query(target)) : queueView(key);
             }
             default -> throw new AssertionError(call);
         };
@@ -123,6 +131,20 @@ final class RealLedger implements StateReader {
                 .with("balance", account(key).balance().mon())
                 .with("nextNonce", account(key).nextNonce())
                 .with("pendingNextNonce", account(key).nextNonce() + waiting);
+    }
+
+    private JsonObject queueView(PublicKey key) {
+        return JsonObject.EMPTY
+                .with(
+                        "changedPolicy",
+                        changedPolicy(key)
+                                .map(ChangedPolicyView::of)
+                                .map(policy -> JsonObject.EMPTY
+                                        .with("revision", policy.revision())
+                                        .with("required", policy.required())
+                                        .with("keys", policy.keys()))
+                                .orElse(null))
+                .with("proposals", queue);
     }
 
     private JsonObject assetView(AssetState asset) {

@@ -151,8 +151,8 @@ class ReceiptAgreementTest {
     @Test
     void shouldNameTheSignersOfAJointAccountAndProveItsStatement() throws InvalidReceiptException {
         ReceiptVerifier verifier = ReceiptVerifier.of(joint("genesis"));
-        JointView expected = JointView.of(
-                Receipt.parse(joint("payment")).transaction().joint().orElseThrow());
+        JointView expected =
+                JointView.of(Receipt.parse(joint("payment")).transaction()).orElseThrow();
 
         assertThat(verifier.verify(joint("payment")).signers()).hasSize(2).isEqualTo(expected.signers());
         assertThat(verifier.verify(joint("statement")).statements().get(0).issued())

@@ -113,7 +113,7 @@ public record TransactionView(
                 assets == null ? null : AssetTransaction.VERSION,
                 assets == null ? null : operations(assets, addressPrefix),
                 assets == null ? null : assets.validUntilMillis(),
-                transaction.joint().map(JointView::of).orElse(null));
+                JointView.of(transaction).orElse(null));
     }
 
     private static List<OperationView> operations(AssetTransaction transaction, String addressPrefix) {

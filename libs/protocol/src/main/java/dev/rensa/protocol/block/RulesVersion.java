@@ -22,8 +22,11 @@ public final class RulesVersion {
     /** Holds come with the same version. */
     public static final int HOLDS = JOINT;
 
+    /** Lets a joint account change its policy. */
+    public static final int POLICY_CHANGES = 5;
+
     /** The newest rules that this program knows. */
-    public static final int NEWEST = JOINT;
+    public static final int NEWEST = POLICY_CHANGES;
 
     private RulesVersion() {}
 
@@ -43,7 +46,9 @@ public final class RulesVersion {
     /** The first version whose blocks can hold a transaction. Programs that know only earlier ones cannot decode it. */
     public static int of(Transaction transaction) {
         if (transaction.joint().isPresent()) {
-            return JOINT;
+            boolean hasRevision = transaction.nextPolicy().isPresent()
+                    || !transaction.policy().orElseThrow().isFirst();
+            return hasRevision ? POLICY_CHANGES : JOINT;
         }
         return transaction instanceof AssetTransaction assets
                 ? assets.operations().stream()

@@ -25,11 +25,14 @@ public record BlockContext(int rules, long timeMillis, String coinSymbol) {
         return rules >= RulesVersion.ASSETS;
     }
 
-    /** R-J5: a joint account sends only in blocks that know joint accounts. */
+    /** R-J5: a joint account sends only in blocks that know the version of its transaction. */
     public Optional<Rejection> checkJoint(Transaction transaction) {
-        return rules < RulesVersion.JOINT && transaction.joint().isPresent()
-                ? Optional.of(needsRules(RulesVersion.JOINT, "a joint account"))
-                : Optional.empty();
+        return transaction
+                .joint()
+                .map(_ -> RulesVersion.of(transaction))
+                .filter(needed -> rules < needed)
+                .map(needed ->
+                        needsRules(needed, needed == RulesVersion.JOINT ? "a joint account" : "a change of signers"));
     }
 
     /** The rejection of something that this block's rules do not have. */

@@ -30,6 +30,7 @@ public final class StateTransition {
     public static ExecutionResult apply(Transaction transaction, BlockContext context, StateOverlay state) {
         List<Effect> effects = Effect.of(transaction);
         Optional<Rejection> rejection = context.checkJoint(transaction)
+                .or(() -> PolicyRules.check(transaction, state))
                 .or(() -> state.atomically(() -> switch (transaction) {
                     case CoinTransaction _ -> pay(transaction, effects, state);
                     case AssetTransaction it ->
@@ -40,9 +41,11 @@ public final class StateTransition {
                                 // holds exist.
                                 .or(() -> applyEffects(effects.subList(1, effects.size()), state));
                 }));
-        return rejection.isEmpty()
-                ? new ExecutionResult.Applied(effects)
-                : new ExecutionResult.Rejected(rejection.get());
+        if (rejection.isPresent()) {
+            return new ExecutionResult.Rejected(rejection.get());
+        }
+        PolicyRules.change(transaction, state);
+        return new ExecutionResult.Applied(effects);
     }
 
     /** Applies a block completely or not at all, and says which rule its first wrong transaction breaks. */

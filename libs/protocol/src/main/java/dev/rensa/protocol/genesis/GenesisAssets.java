@@ -8,6 +8,7 @@ import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.state.AssetState;
 import dev.rensa.protocol.state.CalendarKey;
 import dev.rensa.protocol.state.CalendarSum;
+import dev.rensa.protocol.state.ChangedPolicy;
 import dev.rensa.protocol.state.Guardian;
 import dev.rensa.protocol.state.HashedEntry;
 import dev.rensa.protocol.state.KnownAccount;
@@ -63,6 +64,9 @@ final class GenesisAssets {
                 rules >= RulesVersion.REFUNDS
                         || entries.stream().noneMatch(it -> it instanceof Guardian || it instanceof ReversalSum),
                 "have a guardian, a refund or a revocation, which need `rules` 3");
+        require(
+                rules >= RulesVersion.POLICY_CHANGES || entries.stream().noneMatch(ChangedPolicy.class::isInstance),
+                "have the changed policy of a joint account, which needs `rules` 5");
         require(entries.size() <= Genesis.MAX_ASSET_ENTRIES, "must be at most " + Genesis.MAX_ASSET_ENTRIES);
         try {
             new GenesisAssets(timeMillis).check(entries, coinSymbol);
@@ -124,7 +128,7 @@ final class GenesisAssets {
                         booksOf(guardian.stateKey().asset()).asset(),
                         "has a guardian that is not a known account");
             case OpenHold _ -> throw invalid("must not contain a hold: give its amount to the payer");
-            case KnownAccount _, UndefinedAsset _ -> {}
+            case KnownAccount _, UndefinedAsset _, ChangedPolicy _ -> {}
         }
     }
 

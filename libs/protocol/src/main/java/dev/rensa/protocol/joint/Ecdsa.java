@@ -2,6 +2,7 @@ package dev.rensa.protocol.joint;
 
 import dev.rensa.protocol.codec.ByteReader;
 import dev.rensa.protocol.crypto.PrivateKey;
+import dev.rensa.protocol.crypto.Schnorr;
 import dev.rensa.protocol.crypto.Sha256;
 import dev.rensa.protocol.crypto.Signature;
 import dev.rensa.protocol.crypto.SignatureVerifier;
@@ -33,6 +34,10 @@ public final class Ecdsa {
     }
 
     /** Whether the signature is valid, and has the lower of its two values of s. Anybody can compute the higher one. */
+    public static boolean verify(SignerKey key, byte[] digest32, Signature signature) {
+        return verify(key, digest32, signature, Schnorr::verify);
+    }
+
     static boolean verify(SignerKey key, byte[] digest32, Signature signature, SignatureVerifier verifier) {
         requireDigest(digest32);
         byte[] bytes = signature.toBytes();

@@ -21,6 +21,9 @@ public record JointPolicy(int required, List<SignerKey> keys) {
 
     public static final int MAX_KEYS = 15;
 
+    /** Bytes with the most keys. */
+    public static final int MAX_BYTES = 2 + MAX_KEYS * SignerKey.LENGTH;
+
     /**
      * R-J1: checks the numbers and the order. The same set of keys must give the same account. Two keys with one x
      * coordinate have the same owner, so they count as a repetition.
@@ -45,7 +48,12 @@ public record JointPolicy(int required, List<SignerKey> keys) {
                 keys.stream().sorted(Comparator.comparing(SignerKey::x)).toList());
     }
 
-    static JointPolicy read(ByteReader reader) {
+    /**
+     * Reads the canonical form; bytes may follow it.
+     *
+     * @throws MalformedException if it breaks R-J1
+     */
+    public static JointPolicy read(ByteReader reader) {
         int required = reader.readU8();
         int count = reader.readU8();
         requireCounts(required, count);
@@ -77,7 +85,7 @@ public record JointPolicy(int required, List<SignerKey> keys) {
         return writer.toBytes();
     }
 
-    /** R-J2: the account that this policy controls. Nobody knows a secret key for it. */
+    /** R-J2: the account whose first policy this is. Nobody knows a secret key for it. */
     public PublicKey account() {
         return PublicKey.of(Sha256.taggedHash("rensa/joint", toBytes()));
     }

@@ -35,6 +35,16 @@ public record SignerKey(PublicKey x, boolean isOdd) {
         return new SignerKey(reader.readFixed(PublicKey.LENGTH, PublicKey::of), prefix == ODD);
     }
 
+    /**
+     * Reads 66 hexadecimal digits.
+     *
+     * @throws IllegalArgumentException if the text has no whole bytes in hexadecimal digits
+     * @throws MalformedException if they are no key
+     */
+    public static SignerKey fromHex(String digits) {
+        return ByteReader.decodeAll(HexFormat.of().parseHex(digits), SignerKey::read);
+    }
+
     public void write(ByteWriter writer) {
         writer.writeU8(isOdd ? ODD : EVEN).writeFixed(x);
     }

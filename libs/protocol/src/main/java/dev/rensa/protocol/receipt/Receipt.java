@@ -205,7 +205,7 @@ public record Receipt(
         require(
                 RulesVersion.of(transaction) <= headers.getFirst().version(),
                 transaction.joint().isPresent()
-                        ? "the rules of its block have no joint accounts"
+                        ? "the rules of its block lack this transaction of a joint account"
                         : "the rules of its block lack one of its operations");
         require(
                 definitions.stream().map(AssetDefinition::id).toList().equals(assetsOf(transaction)),

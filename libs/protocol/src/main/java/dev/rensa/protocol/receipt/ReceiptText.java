@@ -6,6 +6,7 @@ import dev.rensa.protocol.asset.Day;
 import dev.rensa.protocol.block.BlockHeader;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.genesis.Genesis;
+import dev.rensa.protocol.joint.JointSignatures;
 import dev.rensa.protocol.joint.SignerKey;
 import dev.rensa.protocol.money.Amount;
 import dev.rensa.protocol.quorum.Validators;
@@ -124,14 +125,16 @@ public record ReceiptText(Receipt receipt, Genesis genesis) {
 
     private void addSender(Transaction transaction, List<String> lines) {
         lines.add(row("from", address(transaction.sender())));
-        transaction.joint().ifPresent(joint -> {
-            List<SignerKey> keys = joint.policy().keys();
-            lines.add(row(
-                    "  policy", "joint account, " + joint.policy().required() + " of " + keys.size() + " must sign"));
-            for (SignerKey key : keys) {
-                lines.add(row("  signer", key + (joint.signers().contains(key) ? " signed" : " not recorded")));
-            }
-        });
+        transaction.joint().ifPresent(joint -> addPolicy("  policy", "joint account, ", joint, lines));
+        transaction.nextSigners().ifPresent(next -> addPolicy("new policy", "from here on, ", next, lines));
+    }
+
+    private static void addPolicy(String label, String prefix, JointSignatures joint, List<String> lines) {
+        List<SignerKey> keys = joint.policy().keys();
+        lines.add(row(label, prefix + joint.policy().required() + " of " + keys.size() + " must sign"));
+        for (SignerKey key : keys) {
+            lines.add(row("  signer", key + (joint.signers().contains(key) ? " signed" : " not recorded")));
+        }
     }
 
     private void addOperations(AssetTransaction transaction, List<String> lines) {
@@ -142,7 +145,7 @@ public record ReceiptText(Receipt receipt, Genesis genesis) {
                     asset.symbol() + " " + Printable.quoted(asset.name()) + ", id "
                             + asset.id().toHex()));
         }
-        if (transaction.operations().isEmpty()) {
+        if (transaction.isCancellation()) {
             lines.add(row("operations", "none"));
         }
         for (AssetOperation operation : transaction.operations()) {

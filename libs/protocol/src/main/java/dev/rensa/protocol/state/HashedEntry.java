@@ -18,7 +18,8 @@ public sealed interface HashedEntry extends StateEntry
                 KnownAccount,
                 Guardian,
                 ReversalSum,
-                OpenHold {
+                OpenHold,
+                ChangedPolicy {
 
     /**
      * Reads an entry, which may be empty.
@@ -38,6 +39,7 @@ public sealed interface HashedEntry extends StateEntry
             case GuardianKey.KIND -> Guardian.read(reader);
             case ReversalKey.KIND -> ReversalSum.read(reader);
             case HoldKey.KIND -> OpenHold.read(reader);
+            case PolicyKey.KIND -> ChangedPolicy.read(reader);
             default ->
                 throw new MalformedException(
                         RejectionReason.MALFORMED, "state entries of the kind " + kind + " are unknown");

@@ -17,7 +17,8 @@ public sealed interface HashedKey extends StateKey
                 KnownAccountKey,
                 GuardianKey,
                 ReversalKey,
-                HoldKey {
+                HoldKey,
+                PolicyKey {
 
     /** Width in bytes. */
     int BYTES = Sha256.LENGTH + 1;

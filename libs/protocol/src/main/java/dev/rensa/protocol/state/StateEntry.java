@@ -1,7 +1,5 @@
 package dev.rensa.protocol.state;
 
-import dev.rensa.protocol.asset.AssetDefinition;
-import dev.rensa.protocol.asset.AssetId;
 import dev.rensa.protocol.codec.ByteReader;
 import dev.rensa.protocol.codec.ByteWriter;
 import dev.rensa.protocol.codec.MalformedException;
@@ -19,8 +17,8 @@ public sealed interface StateEntry permits AccountState, HashedEntry {
     /** Bytes of the smallest entry. */
     int MIN_BYTES = AccountState.BYTES;
 
-    /** Bytes of the largest entry, an asset with the longest definition. */
-    int MAX_BYTES = HashedKey.BYTES + AssetId.LENGTH + Short.BYTES + AssetDefinition.MAX_BYTES + AccountState.BYTES;
+    /** Bytes of the largest entry, a policy with the most keys. */
+    int MAX_BYTES = ChangedPolicy.MAX_BYTES;
 
     /** Bytes of the longest key. */
     int MAX_KEY_BYTES = HashedKey.BYTES;

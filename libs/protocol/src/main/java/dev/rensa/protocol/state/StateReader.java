@@ -3,6 +3,7 @@ package dev.rensa.protocol.state;
 import dev.rensa.protocol.asset.AssetDefinition;
 import dev.rensa.protocol.asset.AssetId;
 import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.protocol.joint.PolicyRevision;
 import java.util.List;
 import java.util.Optional;
 
@@ -42,6 +43,11 @@ public interface StateReader {
     default Optional<PublicKey> guardian(AssetId asset) {
         Guardian guardian = (Guardian) entry(new GuardianKey(asset));
         return guardian.isEmpty() ? Optional.empty() : Optional.of(guardian.account());
+    }
+
+    /** The present policy of a joint account; empty while that is its first one, and for any other account. */
+    default Optional<PolicyRevision> changedPolicy(PublicKey account) {
+        return Optional.ofNullable(((ChangedPolicy) entry(new PolicyKey(account))).present());
     }
 
     /** All that was ever refunded and revoked of an asset. */

@@ -163,7 +163,7 @@ public record AssetBody(
         return (AssetTransaction) Transaction.join(encode(AssetTransaction.JOINT_VERSION), signatures.toBytes());
     }
 
-    private byte[] encode(int version) {
+    byte[] encode(int version) {
         ByteWriter all = new ByteWriter(operations.size() * 100);
         operations.forEach(operation -> OperationCodec.write(all, operation));
         return new ByteWriter(FIXED_BYTES + all.length())

@@ -2,7 +2,6 @@ package dev.rensa.protocol.transaction;
 
 import dev.rensa.protocol.asset.AssetId;
 import dev.rensa.protocol.crypto.PublicKey;
-import dev.rensa.protocol.joint.JointSignatures;
 import dev.rensa.protocol.money.Amount;
 import java.time.Instant;
 import java.util.List;
@@ -16,9 +15,15 @@ public final class AssetTransaction extends Transaction {
     /** The first byte if the sender is a joint account. The body is the same. */
     public static final int JOINT_VERSION = 4;
 
+    /** The first byte if that account has changed its policy. */
+    public static final int REVISED_VERSION = 6;
+
+    /** The first byte of a change of the policy. Its body has no operations. */
+    public static final int CHANGE_VERSION = 7;
+
     private final AssetBody body;
 
-    AssetTransaction(AssetBody body, byte[] encoded, @Nullable JointSignatures joint) {
+    AssetTransaction(AssetBody body, byte[] encoded, @Nullable JointTail joint) {
         super(encoded, joint);
         this.body = body;
     }

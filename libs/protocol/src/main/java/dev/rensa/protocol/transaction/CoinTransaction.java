@@ -1,7 +1,6 @@
 package dev.rensa.protocol.transaction;
 
 import dev.rensa.protocol.crypto.PublicKey;
-import dev.rensa.protocol.joint.JointSignatures;
 import dev.rensa.protocol.money.Amount;
 import org.jspecify.annotations.Nullable;
 
@@ -21,6 +20,9 @@ public final class CoinTransaction extends Transaction {
     /** The first byte if the sender is a joint account. The body is the same. */
     public static final int JOINT_VERSION = 3;
 
+    /** The first byte if that account has changed its policy. */
+    public static final int REVISED_VERSION = 5;
+
     /** Bytes without memo, and with a single signature. */
     public static final int MIN_BYTES = 167;
 
@@ -29,7 +31,7 @@ public final class CoinTransaction extends Transaction {
 
     private final TransferBody body;
 
-    CoinTransaction(TransferBody body, byte[] encoded, @Nullable JointSignatures joint) {
+    CoinTransaction(TransferBody body, byte[] encoded, @Nullable JointTail joint) {
         super(encoded, joint);
         this.body = body;
     }

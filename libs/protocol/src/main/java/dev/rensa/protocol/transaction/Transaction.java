@@ -10,7 +10,9 @@ import dev.rensa.protocol.crypto.Sha256;
 import dev.rensa.protocol.crypto.Signature;
 import dev.rensa.protocol.crypto.SignatureVerifier;
 import dev.rensa.protocol.crypto.TransactionId;
+import dev.rensa.protocol.joint.JointPolicy;
 import dev.rensa.protocol.joint.JointSignatures;
+import dev.rensa.protocol.joint.PolicyRevision;
 import dev.rensa.protocol.money.Amount;
 import dev.rensa.protocol.verdict.RejectionReason;
 import java.util.Arrays;
@@ -34,13 +36,13 @@ public abstract sealed class Transaction permits CoinTransaction, AssetTransacti
     public static final int LARGEST_BYTES = SMALLEST_BYTES + AssetBody.MAX_LENGTH;
 
     /** Bytes of the largest transaction of a joint account. */
-    public static final int LARGEST_JOINT_BYTES = LARGEST_BYTES - Signature.LENGTH + JointSignatures.MAX_BYTES;
+    public static final int LARGEST_JOINT_BYTES = LARGEST_BYTES - Signature.LENGTH + JointTail.MAX_BYTES;
 
     private final byte[] encoded;
     private final TransactionId id;
-    private final @Nullable JointSignatures joint;
+    private final @Nullable JointTail joint;
 
-    Transaction(byte[] encoded, @Nullable JointSignatures joint) {
+    Transaction(byte[] encoded, @Nullable JointTail joint) {
         this.joint = joint;
         this.encoded = encoded;
         this.id = TransactionId.of(Sha256.hash(encoded));
@@ -65,40 +67,39 @@ public abstract sealed class Transaction permits CoinTransaction, AssetTransacti
         // R-T1: the version is known.
         int version = reader.readU8();
         return switch (version) {
-            case CoinTransaction.VERSION, CoinTransaction.JOINT_VERSION -> {
+            case CoinTransaction.VERSION, CoinTransaction.JOINT_VERSION, CoinTransaction.REVISED_VERSION -> {
                 TransferBody body = TransferBody.read(reader);
-                JointSignatures joint = readSignatures(reader, version, body.sender());
+                JointTail joint = readSignatures(reader, version, body.sender());
                 yield new CoinTransaction(body, reader.copyFrom(start), joint);
             }
-            case AssetTransaction.VERSION, AssetTransaction.JOINT_VERSION -> {
+            case AssetTransaction.VERSION,
+                    AssetTransaction.JOINT_VERSION,
+                    AssetTransaction.REVISED_VERSION,
+                    AssetTransaction.CHANGE_VERSION -> {
                 AssetBody body = AssetBody.read(reader);
-                JointSignatures joint = readSignatures(reader, version, body.sender());
+                // R-J8: signers read a change as a whole, so nothing can hide beside it.
+                if (version == AssetTransaction.CHANGE_VERSION
+                        && !body.operations().isEmpty()) {
+                    throw new MalformedException(RejectionReason.MALFORMED, "a change of the policy has no operations");
+                }
+                JointTail joint = readSignatures(reader, version, body.sender());
                 yield new AssetTransaction(body, reader.copyFrom(start), joint);
             }
             default ->
                 throw new MalformedException(
                         RejectionReason.UNKNOWN_VERSION,
                         "transaction version " + version + " is unknown; coins use version 1 and assets version 2,"
-                                + " or 3 and 4 from a joint account");
+                                + " or 3 to 7 from a joint account");
         };
     }
 
-    private static boolean isJoint(int version) {
-        return version == CoinTransaction.JOINT_VERSION || version == AssetTransaction.JOINT_VERSION;
-    }
-
     /** Returns null after the single signature of an ordinary account. */
-    private static @Nullable JointSignatures readSignatures(ByteReader reader, int version, PublicKey sender) {
-        if (!isJoint(version)) {
-            reader.skip(Signature.LENGTH);
-            return null;
+    private static @Nullable JointTail readSignatures(ByteReader reader, int version, PublicKey sender) {
+        if (JointTail.follows(version)) {
+            return JointTail.read(reader, version, sender);
         }
-        JointSignatures joint = JointSignatures.read(reader);
-        // R-J2: the policy is the sender's.
-        if (!joint.policy().account().equals(sender)) {
-            throw new MalformedException(RejectionReason.INVALID_POLICY, "the policy is not that of the sender");
-        }
-        return joint;
+        reader.skip(Signature.LENGTH);
+        return null;
     }
 
     /** Appends the signature or signatures to the bytes before them, and decodes the result. */
@@ -119,16 +120,21 @@ public abstract sealed class Transaction permits CoinTransaction, AssetTransacti
             return OptionalInt.empty();
         }
         OptionalInt unsigned = switch (bytes[offset]) {
-            case CoinTransaction.VERSION, CoinTransaction.JOINT_VERSION -> TransferBody.unsignedSizeAt(bytes, offset);
-            case AssetTransaction.VERSION, AssetTransaction.JOINT_VERSION -> AssetBody.unsignedSizeAt(bytes, offset);
+            case CoinTransaction.VERSION, CoinTransaction.JOINT_VERSION, CoinTransaction.REVISED_VERSION ->
+                TransferBody.unsignedSizeAt(bytes, offset);
+            case AssetTransaction.VERSION,
+                    AssetTransaction.JOINT_VERSION,
+                    AssetTransaction.REVISED_VERSION,
+                    AssetTransaction.CHANGE_VERSION -> AssetBody.unsignedSizeAt(bytes, offset);
             default -> OptionalInt.empty();
         };
         if (unsigned.isEmpty()) {
             return unsigned;
         }
         int end = offset + unsigned.getAsInt();
-        OptionalInt signatures =
-                isJoint(bytes[offset]) ? JointSignatures.sizeAt(bytes, end) : OptionalInt.of(Signature.LENGTH);
+        OptionalInt signatures = JointTail.follows(bytes[offset])
+                ? JointTail.sizeAt(bytes, end, bytes[offset])
+                : OptionalInt.of(Signature.LENGTH);
         return signatures.isPresent() && signatures.getAsInt() <= bytes.length - end
                 ? OptionalInt.of(unsigned.getAsInt() + signatures.getAsInt())
                 : OptionalInt.empty();
@@ -171,7 +177,29 @@ public abstract sealed class Transaction permits CoinTransaction, AssetTransacti
 
     /** The policy and the signatures, if the sender is a joint account. */
     public final Optional<JointSignatures> joint() {
-        return Optional.ofNullable(joint);
+        return Optional.ofNullable(joint).map(JointTail::present);
+    }
+
+    /** The policy under which a joint account has signed it. R-J7 demands that it is the present one. */
+    public final Optional<PolicyRevision> policy() {
+        return Optional.ofNullable(joint).map(JointTail::policy);
+    }
+
+    /** The next policy and the signatures of its keys, if the transaction changes its sender's policy. */
+    public final Optional<JointSignatures> nextSigners() {
+        return Optional.ofNullable(joint).map(JointTail::next);
+    }
+
+    /** That policy alone. */
+    public final Optional<JointPolicy> nextPolicy() {
+        return nextSigners().map(JointSignatures::policy);
+    }
+
+    /** Whether it does nothing but use its nonce and pay its fee. */
+    public final boolean isCancellation() {
+        return this instanceof AssetTransaction assets
+                && assets.operations().isEmpty()
+                && nextSigners().isEmpty();
     }
 
     /** The last 64 bytes: the sender's signature, or that of a joint account's last signer. */
@@ -181,7 +209,7 @@ public abstract sealed class Transaction permits CoinTransaction, AssetTransacti
 
     /**
      * Whether the sender signed this for the network whose block 0 has the given hash. The expensive part of
-     * validation.
+     * validation. Under a later policy of a joint account, only R-J7 shows that the signers are the sender's.
      */
     public final boolean isSignedFor(BlockHash network) {
         return isSignedFor(network, Schnorr::verify);
@@ -191,13 +219,18 @@ public abstract sealed class Transaction permits CoinTransaction, AssetTransacti
     public final boolean isSignedFor(BlockHash network, SignatureVerifier verifier) {
         return joint == null
                 ? verifier.verify(sender(), signedMessage(network), signature())
-                : joint.areValidFor(signedMessage(network), verifier);
+                : joint.isValidFor(signedMessage(network), verifier);
     }
 
     /** The 32 bytes that its signature covers. */
     public final byte[] signedMessage(BlockHash network) {
-        return TransactionDigest.message(
-                network, encoded, encoded.length - (joint == null ? Signature.LENGTH : joint.size()));
+        return joint == null
+                ? TransactionDigest.message(network, encoded, encoded.length - Signature.LENGTH)
+                : TransactionDigest.message(network, versionAndBody(), joint.signedBytes());
+    }
+
+    final byte[] versionAndBody() {
+        return Arrays.copyOf(encoded, encoded.length - (joint == null ? Signature.LENGTH : joint.size()));
     }
 
     @Override

@@ -24,4 +24,9 @@ final class TransactionDigest {
         byte[] unsigned = unsignedLength == encoded.length ? encoded : Arrays.copyOf(encoded, unsignedLength);
         return Sha256.taggedHash(TAG, network.toBytes(), unsigned);
     }
+
+    /** The same for a joint account, which may sign its policies after the body. */
+    static byte[] message(BlockHash network, byte[] versionAndBody, byte[] policies) {
+        return Sha256.taggedHash(TAG, network.toBytes(), versionAndBody, policies);
+    }
 }

@@ -122,7 +122,7 @@ public record TransferBody(
         return (CoinTransaction) Transaction.join(encode(CoinTransaction.JOINT_VERSION), signatures.toBytes());
     }
 
-    private byte[] encode(int version) {
+    byte[] encode(int version) {
         byte[] memoBytes = Memo.encode(memo);
         return new ByteWriter(CoinTransaction.MIN_BYTES + memoBytes.length)
                 .writeU8(version)

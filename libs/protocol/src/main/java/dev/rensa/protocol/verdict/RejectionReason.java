@@ -72,6 +72,7 @@ public enum RejectionReason {
     // Joint accounts.
     INVALID_POLICY(60, SENDER),
     WRONG_SIGNERS(61, SENDER),
+    WRONG_POLICY(71, SENDER),
 
     // Mempool: our own limits.
     ALREADY_KNOWN(50, OURS),
@@ -80,6 +81,7 @@ public enum RejectionReason {
     SENDER_LIMIT(53, OURS),
     MEMPOOL_FULL(54, OURS),
     REPLACED(55, OURS),
+    QUEUE_FULL(57, OURS),
 
     // Block headers.
     UNKNOWN_PARENT(80, TOO_EARLY),

@@ -72,6 +72,7 @@ public final class RejectionStatus {
                     DEADLINE_TOO_FAR,
                     NOT_PAYEE,
                     HOLD_NOT_LATE,
+                    WRONG_POLICY,
                     UNKNOWN_PARENT,
                     WRONG_HEIGHT,
                     WRONG_TARGET,
@@ -100,6 +101,7 @@ public final class RejectionStatus {
             case NONCE_TOO_FAR_AHEAD, SENDER_LIMIT -> 429;
             case INTERNAL_ERROR -> 500;
             case MEMPOOL_FULL,
+                    QUEUE_FULL,
                     TOO_MANY_PEERS,
                     UNREACHABLE,
                     TIMED_OUT,

@@ -26,6 +26,7 @@ import dev.rensa.protocol.crypto.Bytes32;
 import dev.rensa.protocol.crypto.Signature;
 import dev.rensa.protocol.state.BucketRoots;
 import dev.rensa.protocol.transaction.CoinTransaction;
+import dev.rensa.protocol.transaction.JointProposal;
 import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.protocol.verdict.RejectionReason;
 import dev.rensa.protocol.work.Work;
@@ -64,6 +65,8 @@ public enum FrameType {
     TRANSACTIONS_GONE(35, TransactionMessages.GONE, list(MAX_TRANSACTIONS, ShortIds.BYTES), NOTICE),
     WANT_RELAY(36, TransactionMessages.WANT_RELAY, bytes(Byte.BYTES), NOTICE),
     PUSHED_TRANSACTIONS(37, TransactionMessages.PUSH, bytes(Integer.BYTES + MessageLimits.MAX_PUSHED_BYTES), NOTICE),
+    /** Its new signatures are checked. */
+    SHARED_PROPOSAL(38, TransactionMessages.PROPOSAL, bytes(JointProposal.MAX_BYTES), notice(new WorkCost(8, 128))),
 
     ANNOUNCE_TIP(48, ChainMessages.TIP, bytes(BlockHeader.BYTES + Work.LENGTH), NOTICE),
     /** Up to 2,000 headers are read from disk. */

@@ -4,6 +4,7 @@ import dev.rensa.protocol.block.BlockHeader;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.Hash;
 import dev.rensa.protocol.state.StateBucket;
+import dev.rensa.protocol.transaction.JointProposal;
 import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.protocol.verdict.RejectionReason;
 import dev.rensa.protocol.work.Work;
@@ -56,6 +57,9 @@ public sealed interface Message {
             transactions = List.copyOf(transactions);
         }
     }
+
+    /** An open proposal of a joint account, with all signatures that the sender knows. */
+    record SharedProposal(JointProposal proposal) implements Message {}
 
     /** Whether the sender wants transaction announcements and compact blocks on this link. */
     record WantRelay(boolean wanted) implements Message {}

@@ -34,10 +34,10 @@ public final class MessageLimits {
     public static final int MAX_BUCKET_PARTS = 65_535;
 
     /**
-     * No chunk is longer (7 MiB): a part of the largest entries with the roots of all other parts, or a filled chunk and
+     * No chunk is longer (12 MiB): a part of the largest entries with the roots of all other parts, or a filled chunk and
      * one more bucket. Chunks of accounts alone stay below the 3 MiB that nodes without assets accept.
      */
-    public static final int MAX_CHUNK_BYTES = 7 << 20;
+    public static final int MAX_CHUNK_BYTES = 12 << 20;
 
     /**
      * Senders add no further body once a frame has passed this many bytes (8 MiB), so that sharing stays fine-grained.

@@ -3,11 +3,13 @@ package dev.rensa.node.peer.message;
 import dev.rensa.node.peer.message.Message.AnnounceTransactions;
 import dev.rensa.node.peer.message.Message.GetTransactions;
 import dev.rensa.node.peer.message.Message.PushedTransactions;
+import dev.rensa.node.peer.message.Message.SharedProposal;
 import dev.rensa.node.peer.message.Message.Transactions;
 import dev.rensa.node.peer.message.Message.TransactionsGone;
 import dev.rensa.node.peer.message.Message.WantRelay;
 import dev.rensa.protocol.codec.ByteReader;
 import dev.rensa.protocol.codec.MalformedException;
+import dev.rensa.protocol.transaction.JointProposal;
 import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.protocol.verdict.RejectionReason;
 import java.util.List;
@@ -30,6 +32,12 @@ final class TransactionMessages {
 
     static final BodyCodec<PushedTransactions> PUSH =
             ofTransactions(PushedTransactions.class, PushedTransactions::transactions, PushedTransactions::new);
+
+    static final BodyCodec<SharedProposal> PROPOSAL = new BodyCodec<>(
+            SharedProposal.class,
+            (writer, message) -> writer.writeBytes(message.proposal().toBytes()),
+            reader -> new SharedProposal(JointProposal.read(reader)),
+            message -> message.proposal().draft().blank().size());
 
     static final BodyCodec<WantRelay> WANT_RELAY = new BodyCodec<>(
             WantRelay.class,

@@ -120,7 +120,7 @@ class MixedReleasesIT {
                     new String(nodes.getLast().client().receipt(payment.id().toHex()), StandardCharsets.UTF_8);
             assertThat(Receipt.parse(receipt).verify(genesis).version()).isEqualTo(RulesVersion.JOINT);
             assertThat(first.transaction(payment.id().toHex()).orElseThrow().joint())
-                    .isEqualTo(JointView.of(payment.joint().orElseThrow()));
+                    .isEqualTo(JointView.of(payment).orElseThrow());
             System.out.println(load.accepted() + " payments were made during the upgrade and the switch");
         }
     }

@@ -24,6 +24,7 @@ public interface NodeApi
                 AccountApi,
                 AssetApi,
                 HoldApi,
+                ProposalApi,
                 SubmissionApi,
                 MempoolApi,
                 StatusApi,
