@@ -20,7 +20,9 @@ MAX = 2**63 - 1
 DAY_MILLIS = 86_400_000
 NO_KEY = bytes(32)
 FINALIZE = 3
-NEWEST_RULES = 4
+NEWEST_RULES = 5
+JOINT_VERSIONS = {1: (3, 5), 2: (4, 6, 7)}  # by the version of the body
+FIRST_REVISED_VERSION, CHANGE_VERSION = 5, 7
 TRANSACTION = struct.Struct(">B4s32sQ32sQQQH")  # without memo and signature
 ASSET_TRANSACTION = struct.Struct(">B4s32sQQQH")  # without operations and signature
 HEADER = struct.Struct(">IQ32s32s32sQI32sQ")
@@ -285,34 +287,61 @@ class Reader:
         return self.take(self.number(2)).decode()
 
 
-def check_signers(reader: Reader, sender: bytes, digest: bytes) -> List[str]:
-    """Checks the policy and the signatures of a joint account (R-J1 to R-J4), and describes them."""
+class Signers(NamedTuple):
+    """A policy of a joint account, and the signatures by their keys."""
+    keys: List[bytes]
+    signatures: Dict[bytes, bytes]
+
+    def policy(self) -> bytes:
+        return bytes([len(self.signatures), len(self.keys)]) + b"".join(self.keys)
+
+    def describe(self, title: str) -> List[str]:
+        return [f"{title}, {len(self.signatures)} of {len(self.keys)} must sign"] + [
+            f"signer {key.hex()} {'signed' if key in self.signatures else 'not recorded'}" for key in self.keys]
+
+
+def read_signers(reader: Reader) -> Signers:
+    """R-J1 and R-J3."""
     required, count = reader.take(2)
     keys = [reader.take(33) for _ in range(count)]
     check(1 <= required <= count <= 15 and all(key[0] in (2, 3) for key in keys)
           and all(a[1:] < b[1:] for a, b in zip(keys, keys[1:])), "the policy is invalid")
-    check(tagged("rensa/joint", bytes([required, count]), *keys) == sender, "the policy is not that of the sender")
     bits = reader.number(2)
     signers = [key for i, key in enumerate(keys) if bits >> i & 1]
     check(bits >> count == 0 and len(signers) == required, "the transaction has not exactly the required signers")
-    check(all(is_signed_by_ecdsa(key, digest, reader.take(64)) for key in signers), "a signer's signature is invalid")
-    return [f"joint account, {required} of {count} must sign"] + [
-        f"signer {key.hex()} {'signed' if key in signers else 'not recorded'}" for key in keys]
+    return Signers(keys, {key: reader.take(64) for key in signers})
+
+
+def check_signers(reader: Reader, body: bytes, network: Network, rules: int) -> List[str]:
+    """Checks what follows the body of a joint account's transaction (R-J1 to R-J6, and R-J8), and describes it."""
+    has_revision, is_change = body[0] >= FIRST_REVISED_VERSION, body[0] == CHANGE_VERSION
+    check(rules >= (5 if has_revision else 4), "the rules of the block lack this transaction of a joint account")
+    check(not is_change or len(body) == ASSET_TRANSACTION.size, "a change of the policy has operations")
+    revision = reader.number(8) if has_revision else 0
+    check(revision <= MAX and (revision > 0 or is_change or not has_revision), "the revision is invalid")
+    policies = [read_signers(reader) for _ in range(2 if is_change else 1)]
+    # The validators' certificate shows that a later policy was the sender's.
+    check(revision > 0 or tagged("rensa/joint", policies[0].policy()) == body[5:37],
+          "the policy is not that of the sender")
+    covered = [revision.to_bytes(8, "big")] + [each.policy() for each in policies] if has_revision else []
+    digest = tagged("rensa/transaction", network.hash, body, *covered)
+    check(all(is_signed_by_ecdsa(key, digest, value) for each in policies for key, value in each.signatures.items()),
+          "a signer's signature is invalid")
+    return policies[0].describe("joint account") + (policies[1].describe("new signers") if is_change else [])
 
 
 def check_transaction(data: bytes, version: int, network: Network, rules: int) -> Tuple[bytes, List[str]]:
-    """Checks the signatures. Returns the bytes before them, and lines about the signers of a joint account."""
-    is_joint = data[:1] == bytes([version + 2])
+    """Checks the signatures. Returns version and body, and lines about the signers of a joint account."""
+    is_joint = any(data[:1] == bytes([first]) for first in JOINT_VERSIONS[version])
     check(is_joint or data[:1] == bytes([version]), "the version is not that of the transaction")
-    check(not is_joint or rules >= 4, "the rules of the block have no joint accounts")
     reader = Reader(data)
     # Both bodies begin with the network's id and the sender. Their fixed fields end with the length of the rest.
     fixed = reader.take((TRANSACTION if version == 1 else ASSET_TRANSACTION).size)
     body, sender = fixed + reader.take(int.from_bytes(fixed[-2:], "big")), fixed[5:37]
     check(fixed[1:5] == network.hash[:4], "the transaction is for another network")
-    digest = tagged("rensa/transaction", network.hash, body)
-    signers = check_signers(reader, sender, digest) if is_joint else []
-    check(is_joint or is_signed(sender, digest, reader.take(64)), "the transaction's signature is invalid")
+    signers = check_signers(reader, body, network, rules) if is_joint else []
+    check(is_joint or is_signed(sender, tagged("rensa/transaction", network.hash, body), reader.take(64)),
+          "the transaction's signature is invalid")
     check(not reader.rest, "the transaction has a wrong length")
     return body, signers
 

@@ -9,8 +9,11 @@ const zeroKey = "00".repeat(32);
 const mostValidators = 63;
 const finalize = 3n;
 const mostSigners = 15;
-const jointRules = 4n;
-const newestRules = 4n;
+const newestRules = 5n;
+// A joint account sends the bodies of versions 1 and 2 as versions 3 to 7.
+const bodyVersions = { 1: 1, 2: 2, 3: 1, 4: 2, 5: 1, 6: 2, 7: 2 };
+const firstRevisedVersion = 5;
+const changeVersion = 7;
 
 /** The receipt proves nothing; reason is a word that the page has a sentence for. */
 export class InvalidReceipt extends Error {
@@ -96,47 +99,61 @@ function readAssetBody(reader) {
   return { fee, operations };
 }
 
-/** The policy of a joint account, and who has signed (docs/internals/protocol-joint.md, R-J1 to R-J3). */
-function readJoint(reader, sender) {
+/** A policy of a joint account, and who has signed (docs/internals/protocol-joint.md, R-J1 and R-J3). */
+function readSigners(reader) {
   const [required, count] = reader.take(2);
   const keys = Array.from({ length: count }, () => reader.hex(33));
   const isOrdered = keys.every((key, i) => /^0[23]/.test(key) && (i === 0 || keys[i - 1].slice(2) < key.slice(2)));
-  const account = taggedHash("rensa/joint", Uint8Array.of(required, count), ...keys.map(fromHex));
-  if (required < 1 || count > mostSigners || !isOrdered || toHex(account) !== toHex(sender)) {
-    throw new Error("no policy of the sender");
+  if (required < 1 || count > mostSigners || !isOrdered) {
+    throw new Error("no policy");
   }
   const bits = Number(reader.number(2));
   const signers = keys.filter((_, i) => (bits >> i) & 1);
   if (bits >> count !== 0 || signers.length !== required) {
     throw new Error("wrong signers");
   }
-  return { required, keys, signers, signatures: signers.map(() => reader.take(64)) };
+  const policy = join(Uint8Array.of(required, count), ...keys.map(fromHex));
+  return { required, keys, policy, signers, signatures: signers.map(() => reader.take(64)) };
+}
+
+/** What follows a joint account's body (R-J2, R-J6, R-J8). The certificate shows that a later policy was the sender's. */
+function readJoint(reader, first, sender) {
+  const hasRevision = first >= firstRevisedVersion;
+  const revision = hasRevision ? reader.number(8) : 0n;
+  const joint = readSigners(reader);
+  const next = first === changeVersion ? readSigners(reader) : undefined;
+  const isOwn = toHex(taggedHash("rensa/joint", joint.policy)) === toHex(sender);
+  if (revision === 0n && (!isOwn || (hasRevision && !next))) {
+    throw new Error("no first policy of the sender");
+  }
+  const policies = hasRevision ? [number(revision, 8), joint.policy, ...(next ? [next.policy] : [])] : [];
+  return { joint, next, policies, jointRules: hasRevision ? 5n : 4n };
 }
 
 function readTransaction(bytes) {
   const reader = new Reader(bytes);
   const [first] = reader.take(1);
-  // A joint account sends the bodies of versions 1 and 2 as versions 3 and 4.
-  const isJoint = first > 2;
-  const version = isJoint ? first - 2 : first;
+  const version = bodyVersions[first];
   reader.take(4);
   const sender = reader.take(32);
   reader.number(8);
-  if (version !== 1 && version !== 2) {
+  if (!version) {
     throw new Error("another version");
   }
   const body = version === 1 ? readPayment(reader) : readAssetBody(reader);
+  if (first === changeVersion && body.operations.length > 0) {
+    throw new Error("a change with operations");
+  }
   const unsigned = bytes.slice(0, reader.at);
-  const signed = isJoint ? { joint: readJoint(reader, sender) } : { signature: reader.take(64) };
+  const signed = first === version ? { signature: reader.take(64) } : readJoint(reader, first, sender);
   reader.end();
   return { id: sha256(bytes), version, sender, ...body, unsigned, ...signed };
 }
 
-function isSigned({ sender, unsigned, signature, joint }, network) {
-  const digest = taggedHash("rensa/transaction", network, unsigned);
-  return joint
-    ? joint.signers.every((key, i) => verifyEcdsa(joint.signatures[i], digest, fromHex(key)))
-    : verify(signature, digest, sender);
+function isSigned({ sender, unsigned, signature, joint, next, policies = [] }, network) {
+  const digest = taggedHash("rensa/transaction", network, unsigned, ...policies);
+  const haveSigned = ({ signers, signatures }) => signers.every((key, i) => verifyEcdsa(signatures[i], digest, fromHex(key)));
+  return joint ? haveSigned(joint) && (!next || haveSigned(next)) : verify(signature, digest, sender);
 }
 
 function readStep(text) {
@@ -266,7 +283,7 @@ export function verifyReceipt(bytes, genesis, anchor, restores = []) {
   must(rootOf(transaction.id, path) === headers[0].transactionsRoot, "path");
   must(headers.every((header, i) => i === 0 || header.parent === headers[i - 1].hash), "headers");
   must(transaction.version === 1 || headers[0].rules >= rulesOf(transaction.operations), "rules");
-  must(!transaction.joint || headers[0].rules >= jointRules, "rules");
+  must(!transaction.joint || headers[0].rules >= transaction.jointRules, "rules");
   must(definitions.map(({ id }) => id).join() === assetsOf(transaction.operations).join(), "definitions");
   let validators = genesis.validators;
   const anchors = [certificate.epoch, ...changes.map((each) => each.certificate.epoch), ...headers.map(({ hash }) => hash)];
@@ -281,6 +298,7 @@ export function verifyReceipt(bytes, genesis, anchor, restores = []) {
     id: toHex(transaction.id),
     sender: toAddress(genesis.addressPrefix, transaction.sender),
     joint: transaction.joint,
+    next: transaction.next,
     recipient: transaction.recipient && toAddress(genesis.addressPrefix, transaction.recipient),
     amount: transaction.amount,
     fee: transaction.fee,

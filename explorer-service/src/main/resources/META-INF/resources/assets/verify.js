@@ -153,10 +153,10 @@ function fillAssets({ operations, periods, definitions }, network) {
   document.getElementById("backing").hidden = !operations.some(({ kind }) => kind === "certify");
 }
 
-function fillSigners({ keys = [], signers = [] } = {}) {
+function fillSigners(list, { keys = [], signers = [] } = {}) {
   const nameOf = (key) => document.querySelector(`#signer-names [value="${key}"]`)?.textContent;
   const rows = keys.map((key) => copyOf("signer", { key, name: nameOf(key) }, [signers.includes(key) ? "signed" : "unsigned"]));
-  document.getElementById("signers").replaceChildren(...rows);
+  document.getElementById(list).replaceChildren(...rows);
 }
 
 function time(millis) {
@@ -170,6 +170,7 @@ function fill(proof, network) {
     sender: proof.recipient && proof.sender,
     signer: proof.recipient ? "" : proof.sender,
     policy: proof.joint && `${proof.joint.required} / ${proof.joint.keys.length}`,
+    nextPolicy: proof.next && `${proof.next.required} / ${proof.next.keys.length}`,
     recipient: proof.recipient,
     memo: proof.memo,
     block: `#${proof.block.height.toLocaleString("en")}`,
@@ -188,7 +189,8 @@ function fill(proof, network) {
     field.textContent = text ?? "";
     (field.closest("dl > div") ?? field).hidden = !text;
   }
-  fillSigners(proof.joint);
+  fillSigners("signers", proof.joint);
+  fillSigners("next-signers", proof.next);
   fillAssets(proof, network);
 }
 

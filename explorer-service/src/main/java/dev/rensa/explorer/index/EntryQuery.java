@@ -43,6 +43,10 @@ final class EntryQuery {
 
     private final String isCoin;
     private final String isJointCoin;
+
+    /** One condition for each version of a coin transfer, because each has its own index of pairs. */
+    private final List<String> coinVersions;
+
     private final PublicKey key;
     private final EntryFilter filter;
     private final List<Source> sources = new ArrayList<>();
@@ -54,7 +58,9 @@ final class EntryQuery {
 
     EntryQuery(Dialect dialect, PublicKey key, EntryFilter filter) {
         this.isCoin = ExplorerDatabase.isCoin(dialect);
-        this.isJointCoin = ExplorerDatabase.isJointCoin(dialect);
+        this.coinVersions =
+                List.of(isCoin, ExplorerDatabase.isJointCoin(dialect), ExplorerDatabase.isRevisedCoin(dialect));
+        this.isJointCoin = "(" + String.join(" OR ", coinVersions.subList(1, coinVersions.size())) + ")";
         this.key = key;
         this.filter = filter;
     }
@@ -150,7 +156,7 @@ final class EntryQuery {
                     "operation_memo JOIN transfer USING (place) WHERE memo = ? AND " + isJointCoin + " AND " + parties,
                     List.of(Rows.utf8(memo), keys)));
         } else if (other != null) {
-            for (String kind : List.of(isCoin, isJointCoin)) {
+            for (String kind : coinVersions) {
                 String pair = "transfer WHERE " + kind + " AND " + SENDER + " AND " + RECIPIENT;
                 sources.add(new Source(pair, List.of(side(key), side(other))));
                 sources.add(new Source(pair, List.of(side(other), side(key))));

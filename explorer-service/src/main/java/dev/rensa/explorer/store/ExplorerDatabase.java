@@ -57,6 +57,7 @@ public final class ExplorerDatabase extends Database {
         Dialect dialect = new ExplorerDatabase(flyway.getConfiguration().getDataSource()).dialect();
         placeholders.put("is_coin", isCoin(dialect));
         placeholders.put("is_joint_coin", isJointCoin(dialect));
+        placeholders.put("is_revised_coin", isRevisedCoin(dialect));
         return Flyway.configure(flyway.getConfiguration().getClassLoader())
                 .configuration(flyway.getConfiguration())
                 .table("flyway_additions_history")
@@ -75,6 +76,11 @@ public final class ExplorerDatabase extends Database {
     /** The same for a coin transfer from a joint account. */
     public static String isJointCoin(Dialect dialect) {
         return beginsWith("03", dialect);
+    }
+
+    /** The same after that account has changed its signers. */
+    public static String isRevisedCoin(Dialect dialect) {
+        return beginsWith("05", dialect);
     }
 
     private static String beginsWith(String hex, Dialect dialect) {

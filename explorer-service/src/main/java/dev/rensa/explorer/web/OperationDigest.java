@@ -23,8 +23,10 @@ import org.jspecify.annotations.Nullable;
  * @param first the operation that the row describes; absent if there is none
  * @param more operations that differ from it in more than their lots
  * @param sums what the operations move, for at most two assets, and then the prices of holds and what a refund takes back
+ * @param changesSigners whether it replaces the signers of a joint account. It then has no operations
  */
-public record OperationDigest(@Nullable OperationInfo first, long more, List<Sum> sums, String memo) {
+public record OperationDigest(
+        @Nullable OperationInfo first, long more, List<Sum> sums, String memo, boolean changesSigners) {
 
     private static final int MAX_SUMS = 2;
 
@@ -43,7 +45,7 @@ public record OperationDigest(@Nullable OperationInfo first, long more, List<Sum
                 .toList();
         List<OperationInfo> shown = others.isEmpty() ? all : others;
         if (shown.isEmpty()) {
-            return new OperationDigest(null, 0, List.of(), "");
+            return new OperationDigest(null, 0, List.of(), "", Captions.changesSigners(transaction));
         }
         // The row shows an amount beside this operation, so it must be the one that moves it.
         OperationInfo first =
@@ -52,7 +54,8 @@ public record OperationDigest(@Nullable OperationInfo first, long more, List<Sum
                 first,
                 shown.stream().filter(it -> !isAlike(it, first)).count(),
                 Stream.concat(sums(shown).stream(), takenBack(all)).toList(),
-                AssetFormats.label(first).memo());
+                AssetFormats.label(first).memo(),
+                false);
     }
 
     private static Stream<Sum> takenBack(List<OperationInfo> all) {

@@ -10,6 +10,7 @@ import dev.rensa.explorer.api.view.BalancesInfo;
 import dev.rensa.explorer.api.view.BlockInfo;
 import dev.rensa.explorer.api.view.FinalityInfo;
 import dev.rensa.explorer.api.view.HoldInfo;
+import dev.rensa.explorer.api.view.JointSigners;
 import dev.rensa.explorer.api.view.LabInfo;
 import dev.rensa.explorer.api.view.ReorganisationInfo;
 import dev.rensa.explorer.api.view.SearchInfo;
@@ -22,7 +23,6 @@ import dev.rensa.explorer.api.view.ValidatorsInfo;
 import dev.rensa.explorer.lab.StoryView;
 import dev.rensa.explorer.traffic.SampleTraffic;
 import dev.rensa.protocol.api.FeesView;
-import dev.rensa.protocol.api.JointView;
 import dev.rensa.protocol.api.Problem;
 import dev.rensa.protocol.api.asset.ShopsPage;
 import dev.rensa.protocol.api.asset.StatementView;
@@ -80,7 +80,7 @@ final class Pages {
 
     static native TemplateInstance account(
             AccountInfo account,
-            @Nullable JointView joint,
+            @Nullable JointSigners joint,
             BalancesInfo balances,
             List<TransactionInfo> pending,
             AccountEntries history,

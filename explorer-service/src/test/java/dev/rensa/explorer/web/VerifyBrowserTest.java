@@ -187,7 +187,11 @@ class VerifyBrowserTest extends BrowserStories {
 
         choose(page, "#receipt", Files.readString(folder.resolve("statement.json")));
         assertThat(page.locator("#statements dd")).containsText(new String[] {"500 POINT", "200 POINT"});
+        choose(page, "#receipt", Files.readString(folder.resolve("second-change.json")));
+        assertThat(field(page, "nextPolicy")).hasText("1 / 1");
+        assertThat(page.locator("#next-signers .chip")).hasText(new String[] {"Signed"});
         choose(page, "#receipt", Files.readString(folder.resolve("payment.json")));
+        assertThat(field(page, "nextPolicy")).isHidden();
         assertThat(field(page, "policy")).hasText("2 / 3");
         assertThat(page.locator("#signers .chip")).hasText(new String[] {"Signed", "No signature recorded", "Signed"});
         Browser.picture(page, "verify-joint", true);

@@ -225,10 +225,16 @@ public final class CafeChain {
         long definitions = Stream.of(operations)
                 .filter(it -> it.kind() == OperationKind.DEFINE)
                 .count();
-        List<Transaction> body =
-                List.of(AssetBody.of(Genesis.networkId(network), sender.publicKey(), nonce, List.of(operations))
-                        .withFee(Amount.ofCoins(definitions))
-                        .sign(sender, network, new byte[32]));
+        return add(AssetBody.of(Genesis.networkId(network), sender.publicKey(), nonce, List.of(operations))
+                .withFee(Amount.ofCoins(definitions))
+                .sign(sender, network, new byte[32]));
+    }
+
+    /** The same for a signed transaction. The block switches to the next rules if the transaction needs them. */
+    public CafeChain add(Transaction transaction) {
+        BlockHash network = chain.networkHash();
+        List<Transaction> body = List.of(transaction);
+        rules = transaction.joint().isPresent() ? Math.max(rules, RulesVersion.of(transaction)) : rules;
         HeaderTemplate template = chain.template(nowMillis);
         BlockHeader draft = new BlockHeader(
                 rules,

@@ -389,10 +389,10 @@ class SetupCommandsTest {
         run("genesis", "--name", "new");
         run("genesis", "--name", "old", "--rules", "1", "--directory", path("old"));
 
-        assertThat(genesis("network").block0().header().version()).isEqualTo(4);
+        assertThat(genesis("network").block0().header().version()).isEqualTo(5);
         assertThat(genesis("network").minimumFee()).isEqualTo(Amount.ZERO);
         assertThat(read("old/genesis.json")).doesNotContain("rules");
-        assertThat(run("genesis", "--name", "x", "--rules", "5", "--directory", path("x")))
+        assertThat(run("genesis", "--name", "x", "--rules", "6", "--directory", path("x")))
                 .isEqualTo(1);
     }
 

@@ -6,6 +6,7 @@ import static dev.rensa.node.fuzz.JointSamples.SECOND;
 import static dev.rensa.protocol.block.RulesVersion.JOINT;
 import static dev.rensa.protocol.block.RulesVersion.POLICY_CHANGES;
 import static dev.rensa.protocol.verdict.RejectionReason.INVALID_SIGNATURE;
+import static dev.rensa.protocol.verdict.RejectionReason.NONCE_TOO_FAR_AHEAD;
 import static dev.rensa.protocol.verdict.RejectionReason.UNKNOWN_VERSION;
 import static dev.rensa.protocol.verdict.RejectionReason.WRONG_POLICY;
 import static dev.rensa.protocol.verdict.RejectionReason.WRONG_SIGNERS;
@@ -14,17 +15,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rensa.node.fuzz.JointSamples;
 import dev.rensa.node.joint.ProposalQueue.Outcome;
 import dev.rensa.node.mempool.Admission;
+import dev.rensa.node.peer.message.Message;
+import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.genesis.Genesis;
 import dev.rensa.protocol.joint.PolicyRevision;
 import dev.rensa.protocol.money.Amount;
+import dev.rensa.protocol.quorum.Proposal;
+import dev.rensa.protocol.quorum.VoteKind;
 import dev.rensa.protocol.transaction.AssetBody;
 import dev.rensa.protocol.transaction.JointDraft;
 import dev.rensa.protocol.transaction.JointProposal;
 import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.protocol.transaction.TransferBody;
 import dev.rensa.protocol.verdict.RejectionReason;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
@@ -131,8 +137,10 @@ class SignerChangeTest {
         JointProposal proposal = signed(spending(false, 1, SECOND), 4);
         absent.kill();
         submit(nodes.getFirst(), complete(change(0), 2, 3));
-        world.await("the signers have changed", () -> nodes.getFirst().nextNonceOf(ACCOUNT) == 1);
-        offer(nodes.getFirst(), proposal);
+        world.await(
+                "the signers have changed",
+                () -> nodes.getFirst().chain().changedPolicy(ACCOUNT).isPresent());
+        assertThat(offer(nodes.getFirst(), proposal)).isInstanceOf(Outcome.Kept.class);
 
         absent.start();
 
@@ -151,6 +159,48 @@ class SignerChangeTest {
         assertThat(refusal(node, forged)).isEqualTo(INVALID_SIGNATURE);
 
         assertThat(offer(node, signed(change(0), 4))).isEqualTo(new Outcome.Kept(signed(change(0), 2, 4)));
+    }
+
+    @Test
+    void shouldSendProposalsOnlyToPeersThatKnowThemAndPenaliseAForgery() {
+        LoneValidator scene = new LoneValidator(POLICY_CHANGES);
+        world = scene.world;
+        ScriptedValidator old = scene.others.stream()
+                .filter(other -> other != scene.peer)
+                .findFirst()
+                .orElseThrow()
+                .asAgent("rensa/0.8.0 link/1 push/1 join/1 rules/4");
+        scene.restartAfterPowerFailure();
+        scene.answerAll();
+        Block block = scene.propose(scene.block(0, List.of(funding())));
+        scene.decide(Proposal.of(block.header()).slot(), VoteKind.FINALIZE, block.hash());
+        JointProposal proposal = signed(change(0), 2);
+
+        assertThat(offer(scene.node, proposal)).isEqualTo(new Outcome.Kept(proposal));
+
+        assertThat(scene.peer.takeHeard()).contains(new Message.SharedProposal(proposal));
+        assertThat(old.takeHeard()).noneMatch(Message.SharedProposal.class::isInstance);
+        scene.tell(scene.peer, new Message.SharedProposal(signed(spending(false, 0, SECOND), 4)));
+        assertThat(scene.peer.points()).isZero();
+        scene.tell(
+                scene.peer,
+                new Message.SharedProposal(proposal.with(signed(change(1), 3).signatures())));
+        assertThat(scene.peer.points()).isEqualTo(100);
+    }
+
+    @Test
+    void shouldLimitTheNoncesAndTheAgeOfProposals() {
+        world = World.ofValidators(1, 1, POLICY_CHANGES);
+        SimulatedNode node = start(1).getFirst();
+        offer(node, signed(spending(false, 31, FIRST), 1));
+
+        assertThat(refusal(node, signed(spending(false, 32, FIRST), 1))).isEqualTo(NONCE_TOO_FAR_AHEAD);
+        node.setClock(Duration.ofDays(6).toMillis());
+        world.runFor(5_000);
+        assertThat(proposalsAt(node)).hasSize(1);
+        node.setClock(Duration.ofDays(7).toMillis());
+        world.runFor(5_000);
+        assertThat(proposalsAt(node)).isEmpty();
     }
 
     /** Starts nodes, and gives the joint account five coins. */

@@ -6,6 +6,7 @@ import dev.rensa.explorer.api.view.AccountHistoryInfo.EntryInfo;
 import dev.rensa.explorer.api.view.BalancesInfo;
 import dev.rensa.explorer.api.view.BalancesInfo.PointInfo;
 import dev.rensa.explorer.api.view.ChainViews;
+import dev.rensa.explorer.api.view.JointSigners;
 import dev.rensa.explorer.api.view.TransactionInfo;
 import dev.rensa.explorer.index.AccountEntry;
 import dev.rensa.explorer.index.AccountEntry.Reward;
@@ -15,11 +16,12 @@ import dev.rensa.explorer.index.ChainQueries;
 import dev.rensa.explorer.index.EntryFilter;
 import dev.rensa.explorer.index.IndexCursor;
 import dev.rensa.explorer.index.IndexedBlock;
+import dev.rensa.explorer.index.IndexedTransaction;
 import dev.rensa.protocol.address.Address;
-import dev.rensa.protocol.api.JointView;
 import dev.rensa.protocol.asset.AssetDefinition;
 import dev.rensa.protocol.asset.AssetId;
 import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.protocol.joint.PolicyRevision;
 import dev.rensa.protocol.transaction.AssetTransaction;
 import dev.rensa.protocol.transaction.CoinTransaction;
 import dev.rensa.protocol.transaction.Transaction;
@@ -97,10 +99,13 @@ public class AccountReader {
                 .between(before + 1, last);
     }
 
-    /** The signers of a joint account. Its address does not reveal them, so they are known once it has sent. */
-    public Optional<JointView> policy(String address) {
+    /** The present signers of a joint account. Its address does not reveal them, so they are known once it has sent. */
+    public Optional<JointSigners> policy(String address) {
         PublicKey key = Inputs.account(address, chain.cursor().genesis().addressPrefix());
-        return queries.newestSentBy(key).flatMap(sent -> JointView.of(sent.transaction()));
+        return queries.newestSentBy(key)
+                .map(IndexedTransaction::transaction)
+                .flatMap(sent -> sent.nextPolicy().or(() -> sent.policy().map(PolicyRevision::policy)))
+                .map(JointSigners::of);
     }
 
     /** The symbols of the assets in an account's newest operations. */

@@ -15,6 +15,7 @@ import dev.rensa.explorer.api.view.AccountHistoryInfo;
 import dev.rensa.explorer.api.view.AccountStatementInfo;
 import dev.rensa.explorer.api.view.AccountStatementInfo.StatementRowInfo;
 import dev.rensa.explorer.api.view.AssetInfo;
+import dev.rensa.explorer.api.view.JointSigners;
 import dev.rensa.explorer.fixture.Cafe;
 import dev.rensa.explorer.fixture.FakeNode;
 import dev.rensa.explorer.fixture.TestChain;
@@ -228,6 +229,26 @@ class IndexedBooksTest {
                 .withAt(time + 7, transfer(ALICE, 3, treasury, 1, "")));
         assertThat(database.count("operation_memo WHERE place >= " + (6L << 18)))
                 .isZero();
+    }
+
+    @Test
+    void shouldFollowAJointAccountThroughAChangeOfItsSigners() {
+        long time = CAFE.tip().header().timestampMillis();
+        PublicKey treasury = Treasury.POLICY.account();
+        String from = new Address(GENESIS.addressPrefix(), treasury).toString();
+        TestChain changed = CAFE.withAt(time + 1, transfer(ALICE, 3, treasury, 10, ""))
+                .withAt(time + 2, Treasury.change(GENESIS, 0));
+
+        index(changed);
+        assertThat(accounts.policy(from)).contains(JointSigners.of(Treasury.NEXT));
+
+        index(changed.withAt(time + 3, Treasury.laterPayment(GENESIS, 1, CAROL.publicKey(), "order 47")));
+        assertThat(accounts.policy(from)).contains(JointSigners.of(Treasury.NEXT));
+        assertThat(heights(CAROL, null, "order 47", null)).containsExactly(8L, 1L);
+        assertThat(accounts.history(address(CAROL), new EntryChoice(null, null, from, null, null, null), null)
+                        .entries())
+                .extracting(AccountHistoryInfo.EntryInfo::height)
+                .containsExactly(8L);
     }
 
     @Test

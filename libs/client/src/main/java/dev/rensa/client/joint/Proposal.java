@@ -308,9 +308,11 @@ public final class Proposal {
     /** The bytes for a node. They must have exactly the required signatures, so the first ones are taken. */
     String transaction() {
         if (missing() > 0) {
-            throw new JointException(
-                    "too-few-signatures",
-                    "This proposal lacks signatures: it needs " + ProposalText.need(this) + ". Nothing was sent.");
+            String lack = next == null
+                    ? "has " + signatures.size() + " of the " + account.policy().required()
+                            + " signatures that it needs"
+                    : "needs " + ProposalText.need(this);
+            throw new JointException("too-few-signatures", "This proposal " + lack + ". Nothing was sent.");
         }
         StringBuilder bytes = new StringBuilder(beforePolicies());
         for (JointPolicy policy : policies()) {

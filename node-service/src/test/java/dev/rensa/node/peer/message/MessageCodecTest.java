@@ -158,7 +158,7 @@ class MessageCodecTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {0, 4, 15, 20, 38, 56, 255})
+    @ValueSource(ints = {0, 4, 15, 20, 39, 56, 255})
     void shouldRefuseTypesThatItDoesNotKnow(int type) {
         assertThat(refusal(new byte[] {(byte) type})).isEqualTo(RejectionReason.UNKNOWN_VERSION);
     }

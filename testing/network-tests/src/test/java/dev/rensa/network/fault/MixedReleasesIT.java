@@ -1,27 +1,31 @@
 package dev.rensa.network.fault;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.rensa.client.amount.Coins;
+import dev.rensa.client.error.JointException;
+import dev.rensa.client.joint.JointAccount;
+import dev.rensa.client.joint.JointLedger;
+import dev.rensa.client.joint.JointPolicy;
+import dev.rensa.client.joint.Proposal;
+import dev.rensa.client.joint.Signer;
 import dev.rensa.network.cluster.Await;
 import dev.rensa.network.cluster.FundedAccount;
 import dev.rensa.network.cluster.LocalNetwork;
 import dev.rensa.network.cluster.LocalNode;
-import dev.rensa.network.cluster.NodeProbe;
 import dev.rensa.network.cluster.TestGenesis;
 import dev.rensa.network.released.ReleasedCheckout;
 import dev.rensa.protocol.address.Address;
-import dev.rensa.protocol.api.JointView;
 import dev.rensa.protocol.api.PeersView.PeerView;
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.block.RulesVersion;
-import dev.rensa.protocol.crypto.BlockHash;
+import dev.rensa.protocol.crypto.PrivateKey;
 import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.protocol.crypto.Sha256;
 import dev.rensa.protocol.genesis.Genesis;
+import dev.rensa.protocol.joint.Ecdsa;
 import dev.rensa.protocol.money.Amount;
-import dev.rensa.protocol.receipt.InvalidReceiptException;
-import dev.rensa.protocol.receipt.Receipt;
-import dev.rensa.protocol.transaction.Transaction;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashSet;
@@ -80,49 +84,93 @@ class MixedReleasesIT {
     }
 
     @Test
-    void shouldMakeAJointPaymentOnceAHalfUpgradedNetworkIsArmed(@TempDir Path directory)
-            throws InvalidReceiptException {
-        prepare(RulesVersion.REFUNDS, directory);
-        FundedAccount treasury = FundedAccount.joint(0, 2, 3);
-        PublicKey payee = new FundedAccount(-2).publicKey();
-        BlockHash hash = genesis.networkHash();
-        Transaction payment = treasury.transfer(hash, payee, Amount.ofCoins(2), Amount.ZERO);
+    void shouldReplaceASignerOnceAllAreUpgradedAndArmed(@TempDir Path directory) {
+        prepare(RulesVersion.JOINT, directory);
+        JointPolicy next = policy(1, 2, 3);
         try (var _ = network;
                 var _ = load) {
             List<LocalNode> nodes = network.nodes();
-            NodeProbe first = nodes.getFirst().client();
             startTheRelease(nodes);
-            first.submit(List.of(founder.transfer(hash, treasury.publicKey(), Amount.ofCoins(5), Amount.ZERO)));
-
-            replace(nodes.getFirst(), true);
-            assertThat(first.submit(List.of(payment)).rejections())
-                    .extracting("code")
-                    .containsExactly("unknown-version");
+            replace(nodes.get(0), true);
             replace(nodes.get(1), true);
-            nodes.forEach(node -> node.client().arm(RulesVersion.JOINT, false));
-            await(
-                    "all have rules 4",
-                    () -> nodes.stream()
-                            .allMatch(node -> node.client().status().ledger().rules() == RulesVersion.JOINT));
+            try (JointLedger first = ledgerOf(nodes.get(0));
+                    JointLedger second = ledgerOf(nodes.get(1));
+                    JointLedger last = ledgerOf(nodes.getLast())) {
+                JointAccount treasury = fund(first.create(policy(0, 1, 2)));
+                Proposal early =
+                        first.share(signed(last.propose(treasury).pay(Coins.of(1), treasury.address(), ""), 0));
+                await(
+                        "the proposal has travelled",
+                        () -> !second.open(treasury).proposals().isEmpty());
+                assertLinks(nodes.getFirst());
+                assertThatThrownBy(() -> first.propose(treasury).changeSigners(next))
+                        .isInstanceOf(JointException.class);
 
-            assertThat(first.submit(List.of(payment)).rejections()).isEmpty();
-            String address = new Address(genesis.addressPrefix(), payee).toString();
-            await(
-                    "the payee has two coins",
-                    () -> nodes.stream()
-                            .allMatch(node -> node.client().account(address).balance()
-                                    == Amount.ofCoins(2).mon()));
+                replace(nodes.get(2), true);
+                replace(nodes.get(3), true);
+                nodes.forEach(node -> node.client().arm(RulesVersion.POLICY_CHANGES, false));
+                await(
+                        "all have rules 5",
+                        () -> nodes.stream()
+                                .allMatch(node ->
+                                        node.client().status().ledger().rules() == RulesVersion.POLICY_CHANGES));
+
+                carryOut(
+                        last,
+                        signed(last.open(treasury).proposals().getFirst(), 1).combine(early));
+                carryOut(last, signed(last.propose(treasury).changeSigners(next), 1, 2));
+                carryOut(last, signed(last.propose(treasury).pay(Coins.of(1), treasury.address(), ""), 2, 3));
+            }
             awaitNewPayment();
             load.stop();
             nodes.forEach(load::assertAllMined);
             network.awaitAgreement();
-            String receipt =
-                    new String(nodes.getLast().client().receipt(payment.id().toHex()), StandardCharsets.UTF_8);
-            assertThat(Receipt.parse(receipt).verify(genesis).version()).isEqualTo(RulesVersion.JOINT);
-            assertThat(first.transaction(payment.id().toHex()).orElseThrow().joint())
-                    .isEqualTo(JointView.of(payment).orElseThrow());
             System.out.println(load.accepted() + " payments were made during the upgrade and the switch");
         }
+    }
+
+    private JointAccount fund(JointAccount treasury) {
+        PublicKey key =
+                Address.parse(treasury.address(), genesis.addressPrefix()).key();
+        network.nodes()
+                .getFirst()
+                .client()
+                .submit(List.of(founder.transfer(genesis.networkHash(), key, Amount.ofCoins(5), Amount.ZERO)));
+        await(
+                "the treasury has coins",
+                () -> network.nodes().stream()
+                        .allMatch(node ->
+                                node.client().account(treasury.address()).balance() > 0));
+        return treasury;
+    }
+
+    private static JointLedger ledgerOf(LocalNode node) {
+        return JointLedger.at(node.client().base().toString());
+    }
+
+    private static void carryOut(JointLedger ledger, Proposal proposal) {
+        assertThat(ledger.submit(proposal, BOUND).isFinal()).isTrue();
+    }
+
+    private static JointPolicy policy(int... signers) {
+        return new JointPolicy(
+                2,
+                IntStream.of(signers)
+                        .mapToObj(it ->
+                                new Signer("signer-" + it, Ecdsa.keyOf(key(it)).toHex()))
+                        .toList());
+    }
+
+    private static Proposal signed(Proposal proposal, int... signers) {
+        Proposal all = proposal;
+        for (int signer : signers) {
+            all = all.withSignature(Ecdsa.sign(key(signer), all.digest()).toBytes());
+        }
+        return all;
+    }
+
+    private static PrivateKey key(int signer) {
+        return PrivateKey.of(Sha256.hash(new byte[] {(byte) signer}));
     }
 
     private void prepare(int rules, Path directory) {

@@ -13,7 +13,7 @@ import java.util.stream.IntStream;
 /** The steps that need validators with a window of history. */
 final class PruningNodes {
 
-    static final int RULES = 4;
+    static final int RULES = 5;
 
     private PruningNodes() {}
 

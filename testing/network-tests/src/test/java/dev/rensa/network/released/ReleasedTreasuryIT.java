@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.rensa.cli.rest.JsonClient;
 import dev.rensa.client.joint.JointAccount;
 import dev.rensa.client.joint.JointLedger;
+import dev.rensa.client.joint.JointPolicy;
 import dev.rensa.client.joint.Proposal;
 import dev.rensa.client.joint.Submission.Outcome;
 import dev.rensa.client.receipt.ReceiptVerifier;
@@ -13,6 +14,7 @@ import dev.rensa.network.cluster.Await;
 import dev.rensa.network.cluster.LocalNetwork;
 import dev.rensa.network.cluster.LocalWallet;
 import dev.rensa.network.cluster.NodeProbe;
+import dev.rensa.protocol.block.RulesVersion;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -42,6 +44,7 @@ class ReleasedTreasuryIT {
         try (LocalNetwork network = RELEASED.validators(home, ReleasedShop.NODE)) {
             network.start(network.nodes().size());
 
+            switchToRules5(network);
             payEachProposalOnce(network.nodes().getFirst().client());
             releaseTheHoldAfterItsDeadline(network);
         }
@@ -56,22 +59,42 @@ class ReleasedTreasuryIT {
                 .containsExactly("hold");
     }
 
+    private static void switchToRules5(LocalNetwork network) {
+        network.nodes().forEach(node -> node.client().arm(RulesVersion.POLICY_CHANGES, false));
+        Await.until(
+                "all have rules 5",
+                BOUND,
+                network::summary,
+                () -> network.nodes().stream()
+                        .allMatch(node -> node.client().status().ledger().rules() == RulesVersion.POLICY_CHANGES));
+    }
+
     private void payEachProposalOnce(NodeProbe node) throws IOException {
         RELEASED.extract("joint.tar.xz", home);
         JointAccount treasury = JointAccount.parse(file("treasury.json"));
         Proposal paid = Proposal.parse(treasury, file("paid.json"));
         Proposal halfSigned = Proposal.parse(treasury, file("half-signed.json"));
         assertThat(halfSigned.missing()).isEqualTo(1);
-        Proposal complete = halfSigned.signedWithWords(file("bank-words.txt"), "");
+        String words = file("bank-words.txt");
         long before = node.account(treasury.address()).balance();
 
         try (JointLedger ledger = JointLedger.at(node.base().toString())) {
+            assertThat(ledger.share(halfSigned).missing()).isEqualTo(1);
+            Proposal complete = ledger.open(treasury).proposals().getFirst().signedWithWords(words, "");
+
             assertThat(ledger.submit(paid, BOUND).outcome()).isEqualTo(Outcome.REPEATED);
             assertThat(ledger.submit(complete, BOUND).outcome()).isEqualTo(Outcome.FINAL);
             assertThat(ledger.submit(complete, BOUND).outcome()).isEqualTo(Outcome.REPEATED);
-        }
+            assertThat(node.account(treasury.address()).balance()).isEqualTo(before - HALF_SIGNED);
 
-        assertThat(node.account(treasury.address()).balance()).isEqualTo(before - HALF_SIGNED);
+            JointPolicy any = new JointPolicy(1, treasury.policy().signers());
+            Proposal change = ledger.propose(treasury)
+                    .changeSigners(any)
+                    .signedWithWords(words, "")
+                    .signedWithWords(file("cafe-words.txt"), "");
+            assertThat(ledger.submit(change, BOUND).outcome()).isEqualTo(Outcome.FINAL);
+            assertThat(ledger.open(treasury).account().policy()).isEqualTo(any);
+        }
     }
 
     /** The deadline may have passed already, so the hold is read before the wallet starts. */
