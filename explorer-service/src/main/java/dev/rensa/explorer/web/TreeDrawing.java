@@ -70,10 +70,19 @@ public record TreeDrawing(
     }
 
     /** Places the newest blocks of the tree up to a height. */
-    static TreeDrawing of(TreeInfo tree, AgreementInfo agreement, long maxHeight) {
-        if (tree.blocks().isEmpty()) {
+    static TreeDrawing of(TreeInfo known, AgreementInfo agreement, long maxHeight) {
+        if (known.blocks().isEmpty()) {
             return new TreeDrawing(List.of(), List.of(), null, 0, 0, 0);
         }
+        Map<String, String> branches = branches(known.blocks(), agreement);
+        long highestTip = highestOf(known, branches);
+        // A busy network's blocks arrive before the nodes' tips. Those above every tip are new, and not abandoned.
+        TreeInfo tree = new TreeInfo(
+                known.lowestHeight(),
+                known.best(),
+                known.blocks().stream()
+                        .dropWhile(block -> block.height() > highestTip)
+                        .toList());
         long highest = Math.min(maxHeight, tree.blocks().getFirst().height());
         List<Long> heights = heights(tree, agreement, highest);
         List<TreeBlockInfo> spanned = tree.blocks().stream()
@@ -82,7 +91,6 @@ public record TreeDrawing(
         List<TreeBlockInfo> shown = spanned.stream()
                 .filter(block -> heights.contains(block.height()))
                 .toList();
-        Map<String, String> branches = branches(tree.blocks(), agreement);
         Map<String, Integer> rows = rows(spanned, branches);
         int[] tops = rowTops(shown, rows);
         Map<String, Box> boxes = new LinkedHashMap<>();
@@ -106,6 +114,14 @@ public record TreeDrawing(
                 MARGIN - left,
                 2 * MARGIN + right - left + BOX_WIDTH,
                 tops[tops.length - 1] - 2 * MARGIN);
+    }
+
+    private static long highestOf(TreeInfo tree, Map<String, String> branches) {
+        return tree.blocks().stream()
+                .filter(block -> branches.containsKey(block.hash()))
+                .findFirst()
+                .orElseThrow()
+                .height();
     }
 
     /** The heights that have a column, highest first. */

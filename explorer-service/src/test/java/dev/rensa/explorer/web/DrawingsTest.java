@@ -53,6 +53,23 @@ class DrawingsTest {
     }
 
     @Test
+    void shouldNotDrawABlockAsAbandonedThatIsNewerThanEveryTip() {
+        TreeInfo tree = new TreeInfo(
+                0,
+                "a2",
+                List.of(
+                        block("a4", "a3", 4, false),
+                        block("a3", "a2", 3, false),
+                        block("a2", "a1", 2, true),
+                        block("a1", "a0", 1, true)));
+        AgreementInfo agreed = new AgreementInfo("agreed", 0, null, 0, List.of(branch("a2", "node-1")));
+
+        assertThat(TreeDrawing.of(tree, agreed, Long.MAX_VALUE).boxes())
+                .hasSize(2)
+                .noneMatch(TreeDrawing.Box::abandoned);
+    }
+
+    @Test
     void shouldSetStampsByTheLogarithmOfTheirTime() {
         PassportDrawing drawing = Objects.requireNonNull(PassportDrawing.of(new PassportInfo(
                 "id",

@@ -22,7 +22,8 @@ class OperationDigestTest {
                         REFUND,
                         0,
                         List.of(new OperationDigest.Sum("120", "POINT"), new OperationDigest.Sum("−5", "POINT")),
-                        "4712"));
+                        "4712",
+                        false));
     }
 
     @Test
