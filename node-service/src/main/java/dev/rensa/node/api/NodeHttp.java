@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.rensa.node.chain.storage.StorageException;
 import dev.rensa.protocol.api.route.NodeApi;
+import dev.rensa.protocol.api.route.ProposalApi;
 import dev.rensa.protocol.codec.MalformedException;
 import dev.rensa.protocol.genesis.DevelopmentGenesis;
 import dev.rensa.protocol.genesis.Genesis;
@@ -90,7 +91,9 @@ class NodeHttp implements HttpRules {
 
     @Override
     public Optional<BodySizeGuard.Limit> bodyLimit(String path) {
-        return path.equals(SubmissionRoute.PATH) ? Optional.of(transactionLimit()) : Optional.empty();
+        return path.equals(SubmissionRoute.PATH) || path.equals(ProposalApi.SHARE_PATH)
+                ? Optional.of(transactionLimit())
+                : Optional.empty();
     }
 
     private BodySizeGuard.Limit transactionLimit() {

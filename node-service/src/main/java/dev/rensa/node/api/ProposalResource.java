@@ -29,7 +29,7 @@ public class ProposalResource implements ProposalApi {
     public ProposalsView proposals(String address) {
         PublicKey key = RequestChecks.account(address, chain.genesis().addressPrefix());
         // The state is read last. A proposal that a block ends meanwhile is then either listed or has a used nonce.
-        List<JointProposal> open = queue.of(key);
+        List<JointProposal> open = queue.follow(key);
         return chain.atHead(state -> {
                     AccountState account = state.account(key);
                     return new ProposalsView(
@@ -46,8 +46,8 @@ public class ProposalResource implements ProposalApi {
     }
 
     @Override
-    public ProposalView share(ProposalView proposal) {
-        return switch (queue.offer(decode(proposal))) {
+    public ProposalView share(ProposalView body) {
+        return switch (queue.offer(decode(body))) {
             case Outcome.Kept(var all) -> ProposalView.of(all);
             case Outcome.Refused(var rejection) -> throw new ProblemException(rejection);
         };

@@ -18,14 +18,15 @@ final class AccountQueue {
     private final NavigableSet<Queued> entries = new TreeSet<>(Queued.BY_NONCE);
     private long bytes;
     private long balanceMon;
+    private int ownRoomBytes;
 
     AccountQueue(PublicKey account) {
         this.account = account;
     }
 
-    /** Its bytes for each mon of its balance, if it had some more bytes. */
+    /** Its bytes beyond its own room for each mon of its balance, if it had some more bytes. */
     double load(int moreBytes) {
-        return (bytes + moreBytes) / (balanceMon + 1.0);
+        return Math.max(0, bytes + moreBytes - ownRoomBytes) / (balanceMon + 1.0);
     }
 
     long balanceMon() {
@@ -34,6 +35,10 @@ final class AccountQueue {
 
     void setBalance(long mon) {
         balanceMon = mon;
+    }
+
+    void setOwnRoom(int roomBytes) {
+        ownRoomBytes = roomBytes;
     }
 
     int bytesSponsoredBy(SignerKey signer) {

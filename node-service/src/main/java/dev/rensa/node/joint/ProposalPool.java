@@ -27,8 +27,11 @@ import java.util.function.Consumer;
  * <ol>
  *   <li>A stranger fills the pool from accounts with one mon each. The treasury's next proposal displaces one of them.
  *   <li>The treasury loses a proposal only if each other account has more coins for its bytes. That takes 10 coins for
- *       each 8 KiB of the 8 MiB, which is a thousand times the treasury's balance.
+ *       each 8 KiB of at least 7 MiB, which is about 900 times the treasury's balance.
  * </ol>
+ *
+ * <p>A treasury may have no coins at all. So the accounts that this node's clients follow also have some room of their
+ * own, which nobody can take from them.
  */
 final class ProposalPool {
 
@@ -36,6 +39,15 @@ final class ProposalPool {
 
     /** About 90 payments, or two of the largest transactions. One signer thus cannot crowd out the others. */
     static final int MAX_BYTES_PER_SIGNER = 128 << 10;
+
+    /** About a dozen payments. */
+    static final int OWN_ROOM_BYTES = 16 << 10;
+
+    /** Their own rooms are an eighth of the pool. */
+    static final int MAX_FOLLOWED = 64;
+
+    /** Wallet services ask every second, and this outlasts their restart. */
+    static final long FOLLOWED_MILLIS = 600_000;
 
     private static final Rejection FULL = new Rejection(
             RejectionReason.QUEUE_FULL,
@@ -54,6 +66,10 @@ final class ProposalPool {
 
     private final Map<PublicKey, AccountQueue> accounts = new HashMap<>();
     private final NavigableSet<AccountQueue> byLoad = new TreeSet<>(AccountQueue.BY_LOAD);
+
+    /** When a client has last asked for each account. */
+    private final Map<PublicKey, Long> followed = new HashMap<>();
+
     private long bytes;
     private long nextSequence;
 
@@ -85,6 +101,23 @@ final class ProposalPool {
         return accounts.containsKey(account);
     }
 
+    /** A further account gets no room while others use all of it, so no client can displace another's account. */
+    void follow(PublicKey account, long nowMillis) {
+        if (followed.containsKey(account) || followed.size() < MAX_FOLLOWED) {
+            followed.put(account, nowMillis);
+            rankAgain(account);
+        }
+    }
+
+    void forgetFollowers(long nowMillis) {
+        for (var entry : Map.copyOf(followed).entrySet()) {
+            if (nowMillis - entry.getValue() >= FOLLOWED_MILLIS) {
+                followed.remove(entry.getKey());
+                rankAgain(entry.getKey());
+            }
+        }
+    }
+
     /** Adds a new proposal that a present signer has signed, or says why there is no room. */
     Optional<Rejection> add(JointProposal proposal, Hash digest, long nowMillis) {
         PublicKey account = proposal.draft().sender();
@@ -98,12 +131,11 @@ final class ProposalPool {
         if (sponsor.isEmpty()) {
             return Optional.of(SHARE_USED);
         }
-        readBalance(queue);
-        double load = queue.load(needed);
-        if (!makeRoom(needed, load)) {
+        rankAgain(queue);
+        if (!makeRoom(needed, queue.load(needed))) {
             return Optional.of(FULL);
         }
-        Queued entry = new Queued(proposal, digest, sponsor.get(), load, nextSequence++, nowMillis);
+        Queued entry = new Queued(proposal, digest, sponsor.get(), queue, nextSequence++, nowMillis);
         byDigest.put(digest, entry);
         bytes += needed;
         change(queue, () -> queue.add(entry));
@@ -115,7 +147,7 @@ final class ProposalPool {
         while (bytes + needed > MAX_BYTES) {
             AccountQueue heaviest = byLoad.last();
             // It may have received coins since its balance was read.
-            if (!readBalance(heaviest)) {
+            if (!rankAgain(heaviest)) {
                 if (heaviest.load(0) <= load) {
                     return false;
                 }
@@ -126,20 +158,23 @@ final class ProposalPool {
     }
 
     /** Call it when an account may have spent coins. The same coins could otherwise protect many accounts. */
-    void readBalance(PublicKey account) {
-        Optional.ofNullable(accounts.get(account)).ifPresent(this::readBalance);
+    void rankAgain(PublicKey account) {
+        Optional.ofNullable(accounts.get(account)).ifPresent(this::rankAgain);
     }
 
     /** Returns whether the balance has changed. */
-    private boolean readBalance(AccountQueue queue) {
+    private boolean rankAgain(AccountQueue queue) {
         long mon = state.account(queue.account).balance().mon();
         boolean hasChanged = mon != queue.balanceMon();
-        change(queue, () -> queue.setBalance(mon));
+        change(queue, () -> {
+            queue.setBalance(mon);
+            queue.setOwnRoom(followed.containsKey(queue.account) ? OWN_ROOM_BYTES : 0);
+        });
         return hasChanged;
     }
 
     void remove(Queued entry) {
-        AccountQueue queue = Objects.requireNonNull(accounts.get(entry.draft().sender()));
+        AccountQueue queue = entry.account;
         byDigest.remove(entry.digest);
         bytes -= entry.bytes();
         change(queue, () -> queue.remove(entry));

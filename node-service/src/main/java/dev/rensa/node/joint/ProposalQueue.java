@@ -65,6 +65,12 @@ public final class ProposalQueue {
         return pool.of(account).stream().map(Queued::proposal).toList();
     }
 
+    /** The same for a client of this node. The account then has some room of its own for a while. */
+    public synchronized List<JointProposal> follow(PublicKey account) {
+        pool.follow(account, clock.millis());
+        return of(account);
+    }
+
     /** Takes a client's proposal, or further signatures of a known one. */
     public Outcome offer(JointProposal proposal) {
         return offer(proposal, null);
@@ -107,8 +113,7 @@ public final class ProposalQueue {
         if (isNew || entry.merge(verified, clock.millis())) {
             outboxes.forEach((peer, outbox) -> {
                 if (!peer.equals(from)) {
-                    outbox.add(entry);
-                    outbox.send();
+                    outbox.send(entry);
                 }
             });
         }
@@ -119,9 +124,9 @@ public final class ProposalQueue {
     public synchronized void connected(PeerLink link) {
         if (link.info().knownRules() >= RulesVersion.POLICY_CHANGES) {
             ProposalOutbox outbox = new ProposalOutbox(link);
-            pool.all().stream().filter(this::isYoung).forEach(outbox::add);
+            pool.all().stream().filter(this::isYoung).forEach(outbox::sendLater);
             outboxes.put(link.key(), outbox);
-            outbox.send();
+            outbox.tick();
         }
     }
 
@@ -151,7 +156,7 @@ public final class ProposalQueue {
         pool.of(account).stream()
                 .filter(entry -> checks.checkOpen(entry.draft()).isPresent())
                 .forEach(pool::remove);
-        pool.readBalance(account);
+        pool.rankAgain(account);
     }
 
     /** Drops old proposals, and sends the others again from time to time. Call it every two seconds. */
@@ -161,13 +166,11 @@ public final class ProposalQueue {
             if (now - entry.arrivedMillis >= LIFETIME_MILLIS) {
                 pool.remove(entry);
             } else if (isYoung(entry) && entry.takeRepetition(now)) {
-                outboxes.values().forEach(outbox -> outbox.add(entry));
+                outboxes.values().forEach(outbox -> outbox.sendLater(entry));
             }
         }
-        for (ProposalOutbox outbox : outboxes.values()) {
-            outbox.renewBudget();
-            outbox.send();
-        }
+        pool.forgetFollowers(now);
+        outboxes.values().forEach(ProposalOutbox::tick);
     }
 
     /** Older ones are not repeated, because two nodes would otherwise give an expired one back to each other. */

@@ -20,11 +20,12 @@ final class Queued {
     static final Comparator<Queued> BY_NONCE =
             Comparator.<Queued>comparingLong(it -> it.draft().nonce()).thenComparingLong(it -> it.sequence);
 
-    /** A flood from accounts with few coins does not delay the others. */
+    /** A flood from accounts with few coins does not delay the others. The order changes with the balances. */
     static final Comparator<Queued> BY_URGENCY =
-            Comparator.<Queued>comparingDouble(it -> it.load).thenComparingLong(it -> it.sequence);
+            Comparator.<Queued>comparingDouble(it -> it.account.load(0)).thenComparingLong(it -> it.sequence);
 
     final Hash digest;
+    final AccountQueue account;
 
     /** The present signer whose share it uses. */
     final SignerKey sponsor;
@@ -33,18 +34,21 @@ final class Queued {
 
     private final long sequence;
 
-    /** The {@link AccountQueue#load} of its account when it arrived. */
-    private final double load;
-
     private JointProposal proposal;
     private long pauseMillis = FIRST_PAUSE_MILLIS;
     private long repeatMillis;
 
-    Queued(JointProposal proposal, Hash digest, SignerKey sponsor, double load, long sequence, long nowMillis) {
+    Queued(
+            JointProposal proposal,
+            Hash digest,
+            SignerKey sponsor,
+            AccountQueue account,
+            long sequence,
+            long nowMillis) {
         this.proposal = proposal;
         this.digest = digest;
         this.sponsor = sponsor;
-        this.load = load;
+        this.account = account;
         this.sequence = sequence;
         this.arrivedMillis = nowMillis;
         this.repeatMillis = nowMillis + pauseMillis;

@@ -49,6 +49,23 @@ class LabValidatorApiTest {
     }
 
     @Test
+    void shouldRefuseProposalsThatAreTooLargeOrUnreadable() {
+        String many = "{\"draft\":\"00\",\"signatures\":[" + "{},".repeat(50_000) + "{}]}";
+
+        expectProblem(share(many), 413, "body-too-large");
+        expectProblem(share("{\"draft\":\"030\",\"signatures\":[]}"), 400, "malformed-request");
+        expectProblem(share("{\"draft\":\"03\",\"signatures\":[{}]}"), 400, "malformed-request");
+        expectProblem(share("{\"draft\":\"0300\",\"signatures\":[]}"), 400, "malformed");
+    }
+
+    private static ValidatableResponse share(String json) {
+        return given().contentType("application/json")
+                .body(json)
+                .post("/proposals")
+                .then();
+    }
+
+    @Test
     void shouldRefuseToAddAKeyThatNoPeerHas() {
         expectProblem(admin().put("/validators/" + "53".repeat(32)).then(), 409, "unsafe-change");
     }

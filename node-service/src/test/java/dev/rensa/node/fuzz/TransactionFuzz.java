@@ -3,8 +3,7 @@ package dev.rensa.node.fuzz;
 import dev.rensa.protocol.codec.MalformedException;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.genesis.DevelopmentGenesis;
-import dev.rensa.protocol.transaction.AssetTransaction;
-import dev.rensa.protocol.transaction.CoinTransaction;
+import dev.rensa.protocol.transaction.JointDraft;
 import dev.rensa.protocol.transaction.Transaction;
 
 /** Transactions as clients and peers send them; random bytes must never have a valid signature. */
@@ -26,11 +25,9 @@ public final class TransactionFuzz {
 
     /** A transaction keeps its bytes, so only its parts show what was read of a policy. */
     private static byte[] encode(Transaction read) {
-        return read.joint()
-                .<Transaction>map(joint -> switch (read) {
-                    case CoinTransaction coins -> coins.body().withSignatures(joint);
-                    case AssetTransaction assets -> assets.body().withSignatures(joint);
-                })
+        return JointDraft.of(read)
+                .map(draft -> draft.signedWith(
+                        read.joint().orElseThrow(), read.nextSigners().orElse(null)))
                 .orElse(read)
                 .toBytes();
     }

@@ -173,7 +173,7 @@ class JoinCommandTest {
 
         assertFails(() -> JoinedNetwork.fetch(text, other::answer), ResultCode.WRONG_ANSWER, "does not match");
         assertFails(() -> fetch(text, invitation, other::answer), ResultCode.WRONG_ANSWER, "does not match");
-        Map.of(1, 1_003, 1 << 20, 257).forEach((bytes, limit) -> {
+        Map.of(1, 1_047, 1 << 20, 257).forEach((bytes, limit) -> {
             Message page = new Message.GenesisPage(ByteBuffer.allocate(bytes));
             Iterator<Message> pages = Collections.nCopies(limit, page).iterator();
             assertFails(() -> fetch(text, invitation, _ -> pages.next()), ResultCode.WRONG_ANSWER, "exceeds");

@@ -3,6 +3,8 @@ package dev.rensa.node.joint;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rensa.node.fuzz.JointSamples;
+import dev.rensa.node.peer.link.PeerLink;
+import dev.rensa.node.peer.message.Message;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.crypto.Signature;
@@ -15,9 +17,13 @@ import dev.rensa.protocol.transaction.JointProposal;
 import dev.rensa.protocol.transaction.TransferBody;
 import dev.rensa.protocol.verdict.Rejection;
 import dev.rensa.protocol.verdict.RejectionReason;
+import java.lang.reflect.Proxy;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** Who keeps its proposals when strangers or a signer flood the pool. */
@@ -56,7 +62,7 @@ class ProposalPoolTest {
             fund(account(i), 1_000);
             add(account(i), 0, 0);
             fund(account(i), 0);
-            pool.readBalance(account(i));
+            pool.rankAgain(account(i));
         }
 
         assertThat(pool.of(TREASURY)).hasSize(1);
@@ -82,6 +88,55 @@ class ProposalPoolTest {
         assertThat(nonce).isBetween(2 * ProposalChecks.OPEN_NONCES, 100);
         assertThat(add(TREASURY, nonce, 0)).contains(RejectionReason.SENDER_LIMIT);
         assertThat(add(TREASURY, nonce, 1)).isEmpty();
+    }
+
+    @Test
+    void shouldKeepAFollowedTreasuryWithoutCoinsUntilNobodyAsks() {
+        pool.follow(TREASURY, 0);
+        flood(1_000);
+        IntStream.rangeClosed(1, FLOOD).forEach(stranger -> pool.follow(account(stranger), 1));
+
+        assertThat(add(TREASURY, 0, 0)).isEmpty();
+        flood(2_000);
+        assertThat(pool.of(TREASURY)).hasSize(1);
+
+        pool.forgetFollowers(ProposalPool.FOLLOWED_MILLIS);
+        flood(3_000);
+        assertThat(pool.of(TREASURY)).isEmpty();
+    }
+
+    @Test
+    void shouldSendATreasurysProposalsBeforeABacklogWhoseCoinsHaveMovedOn() {
+        List<PublicKey> sent = new ArrayList<>();
+        ProposalOutbox outbox = new ProposalOutbox(linkTo(sent));
+        for (int i = 1; i <= 1_000; i++) {
+            fund(account(i), 1_000);
+            add(account(i), 0, 0);
+            fund(account(i), 0);
+            pool.rankAgain(account(i));
+        }
+        fund(TREASURY, 10);
+        add(TREASURY, 0, 0);
+        pool.all().forEach(outbox::sendLater);
+
+        outbox.tick();
+        add(TREASURY, 1, 0);
+        outbox.send(pool.of(TREASURY).getLast());
+
+        assertThat(sent).startsWith(TREASURY).endsWith(TREASURY).hasSizeLessThan(30);
+        pool.all().forEach(outbox::send);
+        assertThat(sent).hasSizeLessThan(50);
+    }
+
+    /** Notes the account of each proposal that is sent. */
+    private static PeerLink linkTo(List<PublicKey> sent) {
+        return (PeerLink) Proxy.newProxyInstance(
+                PeerLink.class.getClassLoader(),
+                new Class<?>[] {PeerLink.class},
+                (_, _, arguments) -> sent.add(((Message.SharedProposal) arguments[0])
+                        .proposal()
+                        .draft()
+                        .sender()));
     }
 
     private void flood(long monEach) {

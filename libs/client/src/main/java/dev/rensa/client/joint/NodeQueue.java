@@ -10,11 +10,15 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.LongStream;
 
 /** One reading of a node's queue for one account. */
 final class NodeQueue {
 
     private static final int NOT_FOUND = 404;
+
+    /** P-32: how many of the next nonces the queue takes. */
+    private static final int OPEN_NONCES = 32;
 
     /** The nonce follows the version, the network's id and the sender. */
     private static final int NONCE_DIGIT = 2 * (1 + 4 + 32);
@@ -47,14 +51,16 @@ final class NodeQueue {
         return account;
     }
 
-    /** The lowest nonce from this one on that no open proposal has. */
-    long freeNonceFrom(long first) {
+    /**
+     * The lowest nonce from this one on that no open proposal has. If the queue has none free, it is this one: a signer
+     * who fills the queue must not keep the others from replacing it.
+     */
+    long freeNonceFrom(long first, long nextNonce) {
         List<Long> taken = entries.stream().map(NodeQueue::nonceOf).toList();
-        long nonce = first;
-        while (taken.contains(nonce)) {
-            nonce++;
-        }
-        return nonce;
+        return LongStream.range(first, nextNonce + OPEN_NONCES)
+                .filter(nonce -> !taken.contains(nonce))
+                .findFirst()
+                .orElse(first);
     }
 
     private static long nonceOf(JsonObject entry) {
@@ -66,7 +72,8 @@ final class NodeQueue {
     }
 
     OpenProposals open(Instant ledgerTime) {
-        long next = node.apply(HttpCall.get("accounts", account.address())).number("nextNonce");
+        JsonObject state = node.apply(HttpCall.get("accounts", account.address()));
+        long next = state.number("nextNonce");
         List<Proposal> proposals = new ArrayList<>();
         List<Long> unreadable = new ArrayList<>();
         for (JsonObject entry : entries) {
@@ -74,7 +81,7 @@ final class NodeQueue {
                 decode(entry).ifPresentOrElse(proposals::add, () -> unreadable.add(nonceOf(entry)));
             }
         }
-        return new OpenProposals(account, next, ledgerTime, proposals, unreadable);
+        return new OpenProposals(account, next, state.number("height"), ledgerTime, proposals, unreadable);
     }
 
     private Optional<Proposal> decode(JsonObject entry) {

@@ -8,6 +8,7 @@ import java.util.List;
  * signature. Only {@link JointLedger#submit} proves an outcome.
  *
  * @param account with its present signers
+ * @param height of the newest block
  * @param ledgerTime the time against which deadlines count
  * @param proposals by nonce, and then the oldest first
  * @param unreadableNonces those of proposals that this library cannot show, for example with an asset that is not defined
@@ -16,6 +17,7 @@ import java.util.List;
 public record OpenProposals(
         JointAccount account,
         long nextNonce,
+        long height,
         Instant ledgerTime,
         List<Proposal> proposals,
         List<Long> unreadableNonces) {
@@ -50,7 +52,8 @@ public record OpenProposals(
         if (!proposal.account().hasPolicyOf(account)) {
             return Standing.OTHER_SIGNERS;
         }
-        if (proposal.deadline().filter(ledgerTime::isAfter).isPresent()) {
+        long lastHeight = proposal.content().findNumber("validUntil").orElse(0);
+        if (proposal.deadline().filter(ledgerTime::isAfter).isPresent() || (lastHeight != 0 && lastHeight <= height)) {
             return Standing.LATE;
         }
         if (unreadableNonces.contains(proposal.nonce())

@@ -264,7 +264,11 @@ public final class ProposalOrder {
                             + ". Submitting a proposal with a used nonce tells what became of it.");
         }
         return new State(
-                state, queue.account(), nonce == null ? queue.freeNonceFrom(state.number("pendingNextNonce")) : nonce);
+                state,
+                queue.account(),
+                nonce == null
+                        ? queue.freeNonceFrom(state.number("pendingNextNonce"), state.number("nextNonce"))
+                        : nonce);
     }
 
     private BodyWriter begin(int version, State state) {

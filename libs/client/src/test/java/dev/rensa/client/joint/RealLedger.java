@@ -130,6 +130,7 @@ final class RealLedger implements StateReader {
         return JsonObject.EMPTY
                 .with("balance", account(key).balance().mon())
                 .with("nextNonce", account(key).nextNonce())
+                .with("height", 7)
                 .with("pendingTransactions", waiting)
                 .with("pendingNextNonce", account(key).nextNonce() + waiting);
     }

@@ -24,6 +24,7 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Signer 3 replaces signer 0, and members find each other's proposals in the queue. The protocol's rules judge. */
@@ -93,6 +94,27 @@ class SignerChangeTest {
         assertThat(open.standingOf(first)).isEqualTo(Standing.OPEN);
         assertThat(open.standingOf(order.cancel(first))).isEqualTo(Standing.RIVAL);
         assertThat(open.standingOf(third)).isEqualTo(Standing.BEHIND_CHANGE);
+    }
+
+    @Test
+    void shouldProposeAChangeAlthoughOneSignerHasTakenEveryNonce() {
+        for (int i = 0; i < 32; i++) {
+            share(signed(spend(order, false), 0));
+        }
+
+        assertThat(order.changeSigners(NEXT).nonce()).isEqualTo(1);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"7, LATE", "8, OPEN"})
+    void shouldKnowTheLastHeightOfAnotherClientsPayment(long lastHeight, Standing expected) {
+        String unsigned = account.signedPartOf(
+                order.pay(Coins.of(1), account.address(), "").toQueueEntry().text("draft"));
+        String limited =
+                unsigned.substring(0, unsigned.length() - 20) + HexFormat.of().toHexDigits(lastHeight) + "0000";
+
+        assertThat(ledger.open(account).standingOf(new Proposal(account, limited, List.of())))
+                .isEqualTo(expected);
     }
 
     @Test

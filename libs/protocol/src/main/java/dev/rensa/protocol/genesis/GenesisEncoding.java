@@ -10,6 +10,7 @@ import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.money.Amount;
 import dev.rensa.protocol.quorum.Validators;
 import dev.rensa.protocol.state.HashedEntry;
+import dev.rensa.protocol.state.StateEntry;
 import dev.rensa.protocol.verdict.RejectionReason;
 import dev.rensa.protocol.work.CompactTarget;
 import java.util.ArrayList;
@@ -26,10 +27,14 @@ import java.util.function.Consumer;
 public final class GenesisEncoding {
 
     /** So many of the largest entries take less than 1 MiB. */
-    private static final int ELEMENTS_PER_PAGE = 2_000;
+    private static final int ENTRIES_PER_PAGE = (1 << 20) / StateEntry.MAX_BYTES;
+
+    private static final int ALLOCATIONS_PER_PAGE = 2_000;
 
     /** The pages of the largest genesis: those of both lists, and one before each list. */
-    public static final int MAX_PAGES = (Genesis.MAX_ALLOCATIONS + Genesis.MAX_ASSET_ENTRIES) / ELEMENTS_PER_PAGE + 2;
+    public static final int MAX_PAGES = Math.ceilDiv(Genesis.MAX_ALLOCATIONS, ALLOCATIONS_PER_PAGE)
+            + Math.ceilDiv(Genesis.MAX_ASSET_ENTRIES, ENTRIES_PER_PAGE)
+            + 2;
 
     private static final int WORK_VERSION = 1;
     private static final int QUORUM_VERSION = 2;
@@ -58,15 +63,16 @@ public final class GenesisEncoding {
     private static List<Consumer<ByteWriter>> pages(Genesis genesis) {
         List<Consumer<ByteWriter>> pages = new ArrayList<>();
         pages.add(writer -> writeRules(genesis, writer));
-        addPages(pages, genesis.allocations(), GenesisEncoding::writeAllocation);
+        addPages(pages, genesis.allocations(), ALLOCATIONS_PER_PAGE, GenesisEncoding::writeAllocation);
         genesis.quorum().ifPresent(rules -> pages.add(writer -> writeQuorum(genesis, rules, writer)));
-        addPages(pages, genesis.assetEntries(), HashedEntry::write);
+        addPages(pages, genesis.assetEntries(), ENTRIES_PER_PAGE, HashedEntry::write);
         return pages;
     }
 
-    private static <T> void addPages(List<Consumer<ByteWriter>> pages, List<T> all, BiConsumer<T, ByteWriter> write) {
-        for (int from = 0; from < all.size(); from += ELEMENTS_PER_PAGE) {
-            List<T> elements = all.subList(from, Math.min(all.size(), from + ELEMENTS_PER_PAGE));
+    private static <T> void addPages(
+            List<Consumer<ByteWriter>> pages, List<T> all, int perPage, BiConsumer<T, ByteWriter> write) {
+        for (int from = 0; from < all.size(); from += perPage) {
+            List<T> elements = all.subList(from, Math.min(all.size(), from + perPage));
             pages.add(writer -> elements.forEach(element -> write.accept(element, writer)));
         }
     }

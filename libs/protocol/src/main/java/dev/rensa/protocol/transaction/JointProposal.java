@@ -144,7 +144,8 @@ public record JointProposal(JointDraft draft, Map<SignerKey, Signature> signatur
                 chosen.stream().map(this::signatureOf).toList());
     }
 
-    private Signature signatureOf(SignerKey signer) {
+    /** Takes one of the {@link #signers}. */
+    public Signature signatureOf(SignerKey signer) {
         return Objects.requireNonNull(signatures.get(signer));
     }
 }

@@ -13,12 +13,11 @@ import dev.rensa.protocol.crypto.Hash;
 import dev.rensa.protocol.crypto.PrivateKey;
 import dev.rensa.protocol.genesis.DevelopmentGenesis;
 import dev.rensa.protocol.genesis.Genesis;
-import dev.rensa.protocol.joint.JointSignatures;
 import dev.rensa.protocol.money.Amount;
 import dev.rensa.protocol.receipt.InvalidReceiptException;
 import dev.rensa.protocol.receipt.Receipt;
 import dev.rensa.protocol.transaction.AssetTransaction;
-import dev.rensa.protocol.transaction.CoinTransaction;
+import dev.rensa.protocol.transaction.JointDraft;
 import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.protocol.transaction.TransferBody;
 import java.util.Arrays;
@@ -83,19 +82,16 @@ class MutatedBytesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"payment", "issue"})
+    @ValueSource(strings = {"payment", "issue", "change", "payment-after-change", "issue-after-change"})
     void shouldRefuseMutatedJointTransactionsOrReadThemExactly(String name) throws InvalidReceiptException {
-        int refused = mutate(JointVectors.receipt(name).transaction().toBytes(), Transaction::decode, read -> {
-            JointSignatures joint = read.joint().orElse(null);
-            return joint == null
-                    ? read.toBytes()
-                    : switch (read) {
-                        case CoinTransaction coins ->
-                            coins.body().withSignatures(joint).toBytes();
-                        case AssetTransaction assets ->
-                            assets.body().withSignatures(joint).toBytes();
-                    };
-        });
+        int refused = mutate(
+                JointVectors.receipt(name).transaction().toBytes(),
+                Transaction::decode,
+                read -> JointDraft.of(read)
+                        .map(draft -> draft.signedWith(
+                                read.joint().orElseThrow(), read.nextSigners().orElse(null)))
+                        .orElse(read)
+                        .toBytes());
 
         assertThat(refused).as("seed %d", seed).isPositive();
     }

@@ -65,8 +65,8 @@ public enum FrameType {
     TRANSACTIONS_GONE(35, TransactionMessages.GONE, list(MAX_TRANSACTIONS, ShortIds.BYTES), NOTICE),
     WANT_RELAY(36, TransactionMessages.WANT_RELAY, bytes(Byte.BYTES), NOTICE),
     PUSHED_TRANSACTIONS(37, TransactionMessages.PUSH, bytes(Integer.BYTES + MessageLimits.MAX_PUSHED_BYTES), NOTICE),
-    /** Its new signatures are checked. */
-    SHARED_PROPOSAL(38, TransactionMessages.PROPOSAL, bytes(JointProposal.MAX_BYTES), notice(new WorkCost(8, 128))),
+    /** A signature may be checked for every 100 bytes. */
+    SHARED_PROPOSAL(38, TransactionMessages.PROPOSAL, bytes(JointProposal.MAX_BYTES), notice(new WorkCost(8, 32))),
 
     ANNOUNCE_TIP(48, ChainMessages.TIP, bytes(BlockHeader.BYTES + Work.LENGTH), NOTICE),
     /** Up to 2,000 headers are read from disk. */

@@ -10,7 +10,6 @@ import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Pattern;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Objects;
 import java.util.stream.Collectors;
 
 /**
@@ -37,9 +36,7 @@ public record ProposalView(
                 HexFormat.of().formatHex(proposal.draft().toBytes()),
                 proposal.signers().stream()
                         .map(key -> new ProposalSignature(
-                                key.toHex(),
-                                Objects.requireNonNull(proposal.signatures().get(key))
-                                        .toHex()))
+                                key.toHex(), proposal.signatureOf(key).toHex()))
                         .toList());
     }
 

@@ -20,13 +20,16 @@ import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 @Produces(MediaType.APPLICATION_JSON)
 public interface ProposalApi {
 
+    /** Its body has the limit of a single transaction. */
+    String SHARE_PATH = "/proposals";
+
     @GET
     @Path("accounts/{address}/proposals")
     @Operation(summary = "The open proposals of a joint account, and its policy if that has changed")
     ProposalsView proposals(@PathParam("address") @AccountAddress String address);
 
     @POST
-    @Path("proposals")
+    @Path(SHARE_PATH)
     @Consumes(MediaType.APPLICATION_JSON)
     @Operation(
             summary = "Add a proposal or its signatures to the queue",
@@ -35,5 +38,5 @@ public interface ProposalApi {
     @APIResponse(responseCode = "409")
     @APIResponse(responseCode = "422")
     @APIResponse(responseCode = "429")
-    ProposalView share(@NotNull @Valid ProposalView proposal);
+    ProposalView share(@NotNull @Valid ProposalView body);
 }
