@@ -64,7 +64,8 @@ public final class JdbcArchive implements Archive {
             "erased_wallet",
             "restore_review",
             "wallet_number",
-            "sale_undo_key");
+            "sale_undo_key",
+            "closed_request");
 
     private static final String LAST_OF_0_7 = "found_earning";
 

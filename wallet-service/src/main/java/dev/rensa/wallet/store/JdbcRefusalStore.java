@@ -35,7 +35,7 @@ public final class JdbcRefusalStore implements RefusalStore {
     public boolean note(long request) {
         String now = database.dialect().nowMillis();
         return database.writeAndGet(sql -> {
-            if (database.isShared() && sql.number("SELECT 1 WHERE pg_try_advisory_xact_lock(?)", request) == 0) {
+            if (!excludeAttempts(sql, request)) {
                 return false;
             }
             long nowMillis = sql.number("SELECT " + now);
@@ -57,6 +57,26 @@ public final class JdbcRefusalStore implements RefusalStore {
     }
 
     @Override
+    public boolean close(long request) {
+        return database.writeAndGet(sql -> {
+            if (!excludeAttempts(sql, request)) {
+                return false;
+            }
+            sql.update("INSERT INTO closed_request (request) VALUES (?) ON CONFLICT DO NOTHING", request);
+            return true;
+        });
+    }
+
+    @Override
+    public boolean isClosed(long request) {
+        return database.number("SELECT COUNT(*) FROM closed_request WHERE request = ?", request) > 0;
+    }
+
+    private boolean excludeAttempts(Sql sql, long request) throws SQLException {
+        return !database.isShared() || sql.number("SELECT 1 WHERE pg_try_advisory_xact_lock(?)", request) == 1;
+    }
+
+    @Override
     public boolean hasNotedAny(List<Long> requests, Duration within) {
         String recent = "SELECT COUNT(*) FROM refusal WHERE refused_at > "
                 + database.dialect().nowMillis() + " - " + within.toMillis();
@@ -66,7 +86,7 @@ public final class JdbcRefusalStore implements RefusalStore {
     /**
      * Runs in the transaction that accepts these attempts.
      *
-     * @throws RequestTakenException if a later attempt of one of them was refused
+     * @throws RequestTakenException if a later attempt of one of them was refused, or its request is closed
      */
     public static void requireUnrefused(Sql sql, Database database, List<Attempt> attempts) throws SQLException {
         for (List<Attempt> chunk : Sql.chunks(attempts)) {
@@ -74,10 +94,13 @@ public final class JdbcRefusalStore implements RefusalStore {
             if (database.isShared() && !lock(sql, requests)) {
                 throw RequestTakenException.byRefusal();
             }
+            String among = " WHERE request IN " + Sql.placeholders(requests.size());
+            // A closed request counts as refused just now, which ends every attempt.
             List<Map.Entry<Long, Duration>> ages = sql.query(
-                    "SELECT request, " + database.dialect().nowMillis() + " - refused_at FROM refusal WHERE request IN "
-                            + Sql.placeholders(requests.size()),
+                    "SELECT request, " + database.dialect().nowMillis() + " - refused_at FROM refusal" + among
+                            + " UNION ALL SELECT request, 0 FROM closed_request" + among,
                     row -> Map.entry(row.getLong(1), Duration.ofMillis(row.getLong(2))),
+                    requests,
                     requests);
             for (Map.Entry<Long, Duration> age : ages) {
                 long request = age.getKey();

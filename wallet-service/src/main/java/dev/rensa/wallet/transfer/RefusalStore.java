@@ -13,6 +13,15 @@ public interface RefusalStore {
      */
     boolean note(long request);
 
+    /**
+     * Ends all attempts of a request, also later ones. One that has committed before stays accepted.
+     *
+     * @return false if an attempt is being committed, so that nothing was stored
+     */
+    boolean close(long request);
+
+    boolean isClosed(long request);
+
     /** Whether one of these requests was refused within this time, which is at most a week. */
     boolean hasNotedAny(List<Long> requests, Duration within);
 }

@@ -5,9 +5,10 @@
 // 2. The retry is refused, and the wallet says that nothing was paid. The form returns.
 // 3. A refusal without an outcome, as for a revoked API key, says nothing about the first attempt. The person may retry,
 //    or change the request. The changed request has the same key, so the wallet accepts at most one of the two.
+// 4. The person gives up. The wallet closes the key and the form returns, or it answers with the request that it has.
 import { isSignedIn } from "../session.js";
 import { identityOf } from "./actor.js";
-import { explain, freshName, NoAnswer } from "./api.js";
+import { explain, freshName, NoAnswer, post } from "./api.js";
 import { transact } from "./database.js";
 import { announce, once, say, setText, timeText } from "./dom.js";
 import { status } from "./network.js";
@@ -35,9 +36,10 @@ export function dropKey(place) {
  *
  * @param parts of a view with `form`, `error` and the notice `unfinished`
  * @param place where the browser keeps the request
- * @param steps `send(request, headers)` calls the API, `describe(request)` fills the notice, and `done(answer)` leads on
+ * @param steps `send(request, headers)` calls the API, `describe(request)` fills the notice, `done(answer)` leads on,
+ *     and `payerOf(request)` gives the id of the paying wallet
  */
-export function deliveryOf(parts, place, { send, describe, done }) {
+export function deliveryOf(parts, place, { send, describe, done, payerOf }) {
   const id = own(place);
   /** The unfinished request that this view shows. */
   let shown;
@@ -74,10 +76,10 @@ export function deliveryOf(parts, place, { send, describe, done }) {
       await forget(request);
     }
     showUnfinished();
-    if (failure.outcome === "key-used") {
+    if (failure.outcome === "key-used" || (failure.outcome && failure.code === "idempotency-key-closed")) {
       key = freshName();
       parts.error.hidden = false;
-      setText(parts.error, say("earlierAccepted"));
+      setText(parts.error, say(failure.outcome === "key-used" ? "earlierAccepted" : "earlierGivenUp"));
       return;
     }
     parts.changeRequest.hidden = failure.unsure !== false;
@@ -116,6 +118,35 @@ export function deliveryOf(parts, place, { send, describe, done }) {
     }
   };
 
+  const giveUp = async (request) => {
+    if (sending) {
+      return;
+    }
+    sending = true;
+    try {
+      const path = `/wallets/${encodeURIComponent(payerOf(request))}/closed-keys`;
+      const answer = await post(path, undefined, { "Idempotency-Key": request.name });
+      const accepted = answer?.transfer ?? answer?.approval ?? answer?.payout;
+      if (!accepted && !answer?.unpaid) {
+        throw new NoAnswer("the answer is not the wallet's");
+      }
+      await forget(request);
+      key = freshName();
+      if (accepted) {
+        done({ ...accepted, repeated: true });
+      } else {
+        parts.unfinishedError.replaceChildren();
+        showUnfinished();
+        announce(say("givenUp"));
+      }
+    } catch (failure) {
+      explain(parts.unfinishedError, failure);
+    } finally {
+      sending = false;
+    }
+  };
+
+  parts.giveUp.addEventListener("click", () => once(parts.giveUp, () => giveUp(shown)));
   parts.askAgain.addEventListener("click", () => once(parts.askAgain, () => deliver(shown)));
   parts.changeRequest.addEventListener("click", () => {
     parts.changeRequest.hidden = true;

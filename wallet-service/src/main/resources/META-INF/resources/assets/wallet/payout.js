@@ -216,6 +216,7 @@ function deliveryFor(parts, id, path) {
         (failure) => Promise.reject(inLines(failure, places)),
       ),
     describe: (request) => setText(parts.unfinishedSum, sumOf(request)),
+    payerOf: () => id,
     done: (answer) => {
       announce(repetitionOf(answer) ?? say("payoutAccepted"));
       location.hash = `#${path}/payouts/${encodeURIComponent(answer.id)}`;

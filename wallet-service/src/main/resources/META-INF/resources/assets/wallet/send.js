@@ -40,6 +40,7 @@ export async function sendView(id) {
       show(parts.unfinishedAmount, mon, symbol());
     },
     done: follow,
+    payerOf: () => id,
   });
   showCost(form);
   return { root: parts.root, refresh: () => refresh(form), poll: () => refresh(form) };

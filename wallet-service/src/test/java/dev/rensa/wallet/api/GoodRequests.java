@@ -100,6 +100,7 @@ final class GoodRequests {
         good("GET /transfers/{transferId}", raised, null);
         good("POST /wallets/{id}/transfers/{transferId}/fee", raised, "{\"fee\":1000}");
         good("POST /wallets/{id}/transfers/{transferId}/cancel", transfer(), null);
+        good("POST /wallets/{id}/closed-keys", Map.of("id", "faucet"), null);
         good("POST /faucet", Map.of(), "{\"address\":\"" + ADDRESS + "\",\"amount\":1}");
         good("GET /fees", Map.of(), null);
         good("GET /events", Map.of(), null);
@@ -326,7 +327,9 @@ final class GoodRequests {
         if (body != null) {
             headers.put("Content-Type", "application/json");
         }
-        if (body != null && filled.matches(".*/(transfers|operations|payouts|refunds|faucet|holds|holds/.*)(\\?.*)?")) {
+        if (filled.endsWith("/closed-keys")
+                || (body != null
+                        && filled.matches(".*/(transfers|operations|payouts|refunds|faucet|holds|holds/.*)(\\?.*)?"))) {
             headers.put("Idempotency-Key", UUID.randomUUID().toString());
         }
         return new Request(operation.replaceFirst("\\?.*", ""), parts[0], filled, headers, body);

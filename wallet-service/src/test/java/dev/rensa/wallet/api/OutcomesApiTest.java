@@ -1,22 +1,27 @@
 package dev.rensa.wallet.api;
 
 import static io.restassured.RestAssured.given;
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.hamcrest.Matchers.containsString;
+import static org.hamcrest.Matchers.empty;
 import static org.hamcrest.Matchers.equalTo;
 import static org.hamcrest.Matchers.nullValue;
 
 import dev.rensa.wallet.fixture.AssetSteps;
 import dev.rensa.wallet.fixture.FakeChain;
 import dev.rensa.wallet.fixture.FakeNetwork;
+import dev.rensa.wallet.fixture.Rounds;
 import dev.rensa.wallet.fixture.WalletSteps;
 import dev.rensa.wallet.store.WalletDatabase;
 import dev.rensa.wallet.transfer.recovery.RestoreReview;
 import io.quarkus.test.common.QuarkusTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.http.ContentType;
+import io.restassured.response.Response;
 import io.restassured.response.ValidatableResponse;
 import jakarta.inject.Inject;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -58,10 +63,60 @@ class OutcomesApiTest {
     }
 
     @Test
-    void shouldAnswerAKnownKeyWhileTheVaultIsLocked() {
+    void shouldRefuseEachKindOfRequestWithAClosedKey() {
+        close(payer, "gone").body("unpaid", equalTo(true));
+        close(payer, "gone").body("unpaid", equalTo(true));
+
+        requestsOfEachKind()
+                .forEach((path, body) -> post(path, "gone", body)
+                        .statusCode(409)
+                        .body("code", equalTo("idempotency-key-closed"), "outcome", equalTo("unpaid")));
+        given().contentType(ContentType.JSON)
+                .body("{\"approvalAbove\":1}")
+                .put("/wallets/" + payer + "/policy")
+                .then()
+                .statusCode(200);
+        post("transfers", "gone", payment.formatted("1")).body("code", equalTo("idempotency-key-closed"));
+
+        given().get("/wallets/" + payer + "/transfers?asset=all").then().body("transfers", empty());
+        String approval =
+                post("transfers", "waits", payment.formatted("1")).extract().path("id");
+        close(payer, "waits").body("unpaid", equalTo(false), "approval.id", equalTo(approval));
+    }
+
+    @Test
+    void shouldAnswerTheClosingOfAUsedKeyWithItsPayment() {
+        requestsOfEachKind().forEach((path, body) -> {
+            close(WalletSteps.wallet("Another payer"), path).body("unpaid", equalTo(true));
+            String id = post(path, path, body).statusCode(202).extract().path("id");
+
+            close(payer, path)
+                    .body("unpaid", equalTo(false), path.equals("payouts") ? "payout.id" : "transfer.id", equalTo(id));
+
+            post(path, path, body).statusCode(202).header("Idempotency-Replayed", "true");
+        });
+    }
+
+    @Test
+    void shouldLetEitherARequestOrItsClosingWin() {
+        for (int round = 0; round < 20; round++) {
+            String key = "race-" + round;
+            CompletableFuture<Integer> paying = CompletableFuture.supplyAsync(() ->
+                    post("transfers", key, payment.formatted("0.01")).extract().statusCode());
+
+            boolean isUnpaid = Rounds.await()
+                    .until(() -> closing(payer, key), answer -> answer.statusCode() == 200)
+                    .path("unpaid");
+
+            assertThat(paying.join() == 202).isEqualTo(!isUnpaid);
+            post("transfers", key, payment.formatted("0.01")).statusCode(isUnpaid ? 409 : 202);
+        }
+    }
+
+    private Map<String, String> requestsOfEachKind() {
         String define =
                 "{'operations':[{'kind':'define','definition':{'symbol':'%s'}}]}".formatted(AssetSteps.freshSymbol());
-        Map<String, String> requests = Map.of(
+        return Map.of(
                 "transfers",
                 payment.formatted("1"),
                 "payouts",
@@ -70,6 +125,19 @@ class OutcomesApiTest {
                 payment.formatted("1").replace("}", ",'seconds':3600}"),
                 "operations",
                 define);
+    }
+
+    private static ValidatableResponse close(String wallet, String key) {
+        return closing(wallet, key).then().statusCode(200);
+    }
+
+    private static Response closing(String wallet, String key) {
+        return given().header("Idempotency-Key", key).post("/wallets/" + wallet + "/closed-keys");
+    }
+
+    @Test
+    void shouldAnswerAKnownKeyWhileTheVaultIsLocked() {
+        Map<String, String> requests = requestsOfEachKind();
         requests.forEach((path, body) -> post(path, path, body).statusCode(202));
         try {
             given().post("/vault/lock").then().statusCode(200);

@@ -35,6 +35,7 @@ import dev.rensa.wallet.store.JdbcApiKeyStore;
 import dev.rensa.wallet.store.JdbcApprovalStore;
 import dev.rensa.wallet.store.JdbcAuditStore;
 import dev.rensa.wallet.store.JdbcPolicyStore;
+import dev.rensa.wallet.store.JdbcRefusalStore;
 import dev.rensa.wallet.store.JdbcTransferFeed;
 import dev.rensa.wallet.store.JdbcWebhookStore;
 import dev.rensa.wallet.transfer.Notice;
@@ -397,6 +398,7 @@ class BackupStoryTest {
         former.wallets().addAccount(former.wallets().find(payer.wallet()).orElseThrow(), "coins");
         TestWallets.watch(former.wallets(), "watched", List.of(WATCHED));
         former.wallets().eraseName(new WalletId("lost"));
+        assertThat(new JdbcRefusalStore(database).close(7)).isTrue();
         new ContactStore(database).put(new Contact("Aiko", RECIPIENT, "pays on Fridays", 1));
         WalletId wallet = payer.wallet();
         new JdbcPolicyStore(database)

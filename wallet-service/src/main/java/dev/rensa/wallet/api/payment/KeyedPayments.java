@@ -11,7 +11,11 @@ import dev.rensa.wallet.node.AccountViews;
 import dev.rensa.wallet.node.Nodes;
 import dev.rensa.wallet.payment.PayoutSubmitter;
 import dev.rensa.wallet.payment.TransferSubmitter;
+import dev.rensa.wallet.problem.WalletProblem;
+import dev.rensa.wallet.transfer.Attempt;
 import dev.rensa.wallet.transfer.Marks;
+import dev.rensa.wallet.transfer.RefusalStore;
+import dev.rensa.wallet.transfer.RequestTakenException;
 import dev.rensa.wallet.transfer.TransferRefusedException;
 import dev.rensa.wallet.transfer.writer.PaidRequests;
 import dev.rensa.wallet.transfer.writer.Payouts;
@@ -31,6 +35,7 @@ import org.jspecify.annotations.Nullable;
 final class KeyedPayments {
 
     private final Outcomes outcomes;
+    private final RefusalStore refusals;
     private final TransferSubmitter transfers;
     private final Payouts payouts;
     private final PaidRequests paid;
@@ -39,12 +44,14 @@ final class KeyedPayments {
 
     KeyedPayments(
             Outcomes outcomes,
+            RefusalStore refusals,
             TransferSubmitter transfers,
             Payouts payouts,
             PaidRequests paid,
             AccountViews accounts,
             Nodes nodes) {
         this.outcomes = outcomes;
+        this.refusals = refusals;
         this.transfers = transfers;
         this.payouts = payouts;
         this.paid = paid;
@@ -67,7 +74,7 @@ final class KeyedPayments {
             return submit.get();
         }
         return answer(
-                List.of("transfer", wallet.id().value(), key),
+                nameOfTransfer(wallet, key),
                 submit,
                 () -> transfers.earlier(network(), wallet.id(), key, hash),
                 () -> isUnknownToLedger(wallet, account, List.of(Marks.ofKey(wallet.id(), key))));
@@ -77,10 +84,18 @@ final class KeyedPayments {
     Payouts.Accepted payout(
             Wallet wallet, int account, String key, Supplier<String> hash, Supplier<Payouts.Accepted> submit) {
         return answer(
-                List.of("payout", wallet.id().value(), key),
+                nameOfPayout(wallet, key),
                 submit,
                 () -> payouts.earlier(network(), wallet.id(), key, hash).map(it -> new Payouts.Accepted(it, true)),
                 () -> isUnknownToLedger(wallet, account, PayoutSubmitter.firstMarks(wallet.id(), key)));
+    }
+
+    static List<String> nameOfTransfer(Wallet wallet, String key) {
+        return List.of("transfer", wallet.id().value(), key);
+    }
+
+    static List<String> nameOfPayout(Wallet wallet, String key) {
+        return List.of("payout", wallet.id().value(), key);
     }
 
     private <T> T answer(
@@ -88,8 +103,12 @@ final class KeyedPayments {
         Supplier<T> work = () -> {
             try {
                 return submit.get();
-            } catch (ProblemException | TransferRefusedException | VaultLockedException | NodeUnavailableException e) {
-                return earlier.get().orElseThrow(() -> e);
+            } catch (ProblemException
+                    | TransferRefusedException
+                    | VaultLockedException
+                    | NodeUnavailableException
+                    | RequestTakenException e) {
+                return earlier.get().orElseThrow(() -> closedOr(name, e));
             }
         };
         // The ledger comes first, because another attempt can give a forgotten transaction its record meanwhile.
@@ -97,6 +116,15 @@ final class KeyedPayments {
                 name,
                 work,
                 () -> isUnknownToLedger.getAsBoolean() && earlier.get().isEmpty());
+    }
+
+    /** The commit refuses a closed key, so that other payments need no further query. */
+    private RuntimeException closedOr(List<String> name, RuntimeException refusal) {
+        return refusals.isClosed(Attempt.requestOf(name))
+                ? new ProblemException(
+                        WalletProblem.IDEMPOTENCY_KEY_CLOSED,
+                        "the request with this Idempotency-Key was given up: use a new key for a new payment")
+                : refusal;
     }
 
     private boolean isUnknownToLedger(Wallet wallet, int account, List<Hash> marks) {

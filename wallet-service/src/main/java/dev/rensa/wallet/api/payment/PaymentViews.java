@@ -108,6 +108,14 @@ public final class PaymentViews {
             @Nullable String order,
             @Nullable String shop) {}
 
+    /** What has become of the request with an idempotency key that its client gives up. */
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    public record ClosedKeyView(
+            boolean unpaid,
+            @Nullable TransferView transfer,
+            @Nullable ApprovalView approval,
+            @Nullable PayoutView payout) {}
+
     /** A request for another person's approval of a transfer. */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record ApprovalView(

@@ -50,6 +50,7 @@ export function orderOf(parts, place) {
     send: ({ walletId, body }, headers) => post(`/wallets/${encodeURIComponent(walletId)}/operations`, body, headers),
     describe: (request) => setText(parts.unfinishedSum, request.summary),
     done: follow,
+    payerOf: ({ walletId }) => walletId,
   });
   return async (order) => {
     const { walletId, account, memo, operations } = order;

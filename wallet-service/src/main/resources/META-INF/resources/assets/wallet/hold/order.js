@@ -58,6 +58,7 @@ export function holdOrderOf(parts, walletId, place) {
     send: (/** @type {Request} */ { path, body }, /** @type {object} */ headers) => post(path, body, headers),
     describe: (/** @type {Request} */ { summary }) => setText(parts.unfinishedSum, summary),
     done: follow,
+    payerOf: () => walletId,
   });
   return async (operation, path, body) => {
     const dialog = await confirmation(walletId, operation);

@@ -21,6 +21,20 @@ class PostgresStalledAttemptTest extends StalledAttemptTest {
     }
 
     @Test
+    void shouldNotCloseARequestThatAnotherReplicaCommits() {
+        Attempt attempt = attempt("k", Duration.ZERO, false);
+
+        bench.database().write(sql -> {
+            JdbcRefusalStore.requireUnrefused(sql, bench.database(), List.of(attempt));
+            assertThat(CompletableFuture.supplyAsync(() -> refusals.close(attempt.request()))
+                            .join())
+                    .isFalse();
+        });
+
+        assertThat(refusals.isClosed(attempt.request())).isFalse();
+    }
+
+    @Test
     void shouldNoteNoRefusalWhileAnotherReplicaCommitsTheRequest() {
         Attempt attempt = attempt("k", Duration.ZERO, false);
 

@@ -86,6 +86,16 @@ class StalledAttemptTest {
     }
 
     @Test
+    void shouldEndEvenTheLaterAttemptsOfAClosedRequest() {
+        assertThat(refusals.close(attempt("k", Duration.ZERO, false).request())).isTrue();
+
+        assertThatThrownBy(() -> pay(attempt("k", Duration.ZERO, false), "k"))
+                .hasCauseInstanceOf(RequestTakenException.class);
+        pay(attempt("other", Duration.ZERO, false), "other");
+        assertThat(bench.transfers(payer.wallet())).hasSize(1);
+    }
+
+    @Test
     void shouldFindOnlyRecentRefusals() {
         assertThat(refusals.note(7)).isTrue();
         ageTheRefusals();
