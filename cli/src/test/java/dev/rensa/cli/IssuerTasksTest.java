@@ -160,7 +160,7 @@ class IssuerTasksTest {
                 .contains("who get no wallet and no card: 2, 3.", "Final: cafe issues 5 POINT");
 
         assertThat(wallet.sent).extracting(ScriptedWallet.Sent::target).containsExactly(PREVIEW, TRIAL, PAYOUTS);
-        assertThat(wallet.sent.get(1).body().texts("withoutBalance")).containsExactly("2");
+        assertThat(wallet.sent.get(1).body().texts("withoutWallet")).containsExactly("2");
         assertThat(wallet.sent.getLast().body().toJson()).contains("rns1pgone");
     }
 
@@ -171,6 +171,17 @@ class IssuerTasksTest {
 
         assertThat(run("move-in pom.xml --asset POINT --yes")).contains("line 3: The customer 8 was erased");
         assertThat(wallet.sent).extracting(ScriptedWallet.Sent::target).containsOnly(PREVIEW, TRIAL);
+    }
+
+    @Test
+    void shouldAskAboutTheErasuresOfALongTableInSteps() {
+        customers(IntStream.rangeClosed(2, 301).mapToObj(String::valueOf).toArray(String[]::new));
+        wallet.on(TRIAL, "{'erased':[{'reference':'8'}]}");
+
+        assertThat(run("move-in pom.xml --asset POINT --preview")).contains("The customer 8 was erased");
+        assertThat(wallet.sent.stream().filter(each -> each.target().equals(TRIAL)))
+                .extracting(each -> each.body().texts("withoutWallet").size())
+                .containsExactly(250, 50, 2);
     }
 
     @Test

@@ -42,7 +42,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -60,6 +59,9 @@ public final class MoveInCommand {
 
     /** The most operations of one request. */
     private static final int ADMITTED_AT_ONCE = 100;
+
+    /** The wallet service may derive keys for each reference to find an erasure, and this many take a few seconds. */
+    private static final int CHECKED_AT_ONCE = 250;
 
     @Parameters(
             paramLabel = "FILE",
@@ -146,7 +148,8 @@ public final class MoveInCommand {
                 },
                 terminal);
         session.intends(new Intent.Payout(issuer, asset.symbol(), true));
-        Trial trial = tryIssuing(table, asset.today(), asset, issuer, lastDay, sending);
+        Trial trial =
+                tryIssuing(table, maybeErased(asset, issuer, sending), asset.today(), asset, issuer, lastDay, sending);
         List<Line> balances = trial.balances();
         leaveOutErased(trial);
         Set<Line> issued = Set.copyOf(balances);
@@ -214,35 +217,56 @@ public final class MoveInCommand {
         }
     }
 
+    /** The customers without a wallet. Of a long table, only those remain that the wallet service has called erased. */
+    private List<String> maybeErased(Asset asset, RensaWallet issuer, Sending sending) {
+        List<String> missing = customers.keySet().stream()
+                .filter(reference -> !wallets.containsKey(reference))
+                .toList();
+        return missing.size() <= CHECKED_AT_ONCE
+                ? missing
+                : missing.stream()
+                        .gather(Gatherers.windowFixed(CHECKED_AT_ONCE))
+                        .map(some -> check(JsonObject.EMPTY, some, asset, issuer, sending))
+                        .flatMap(answer -> answer.list("erased", each -> each.text("reference")).stream())
+                        .toList();
+    }
+
+    private static JsonObject check(
+            JsonObject payout, List<String> maybeErased, Asset asset, RensaWallet issuer, Sending sending) {
+        HttpCall call = HttpCall.of("POST", "wallets", issuer.id(), "trials", "payouts")
+                .idempotencyKey(sending.key())
+                .body(payout.with("asset", asset.symbol())
+                        .with("account", asset.issuerAccount())
+                        .with("withoutWallet", maybeErased));
+        try {
+            return sending.session().rensa().connection().json(call);
+        } catch (UnknownOutcomeException e) {
+            // The call is a POST, but changes nothing.
+            throw new WalletUnavailableException("it did not check the table", "", e);
+        }
+    }
+
     /** The lines that are issued if last days are compared with this day, and the wallet service's answer to them. */
     private record Trial(LocalDate day, List<Line> balances, JsonObject answer) {}
 
     /** Lets the wallet service check the payout while nothing is created yet. */
     private static Trial tryIssuing(
-            PayoutTable table, LocalDate day, Asset asset, RensaWallet issuer, LastDayOption lastDay, Sending sending) {
+            PayoutTable table,
+            List<String> maybeErased,
+            LocalDate day,
+            Asset asset,
+            RensaWallet issuer,
+            LastDayOption lastDay,
+            Sending sending) {
         List<Line> balances = table.lines().stream()
                 .filter(line -> !line.isZero() && !line.hasExpired(day))
                 .toList();
         List<JsonObject> lines = balances.stream()
                 .map(line -> line.entry(line.recipient(), asset).json())
                 .toList();
-        Set<String> withoutBalance =
-                table.lines().stream().map(Line::recipient).collect(Collectors.toCollection(LinkedHashSet::new));
-        balances.forEach(line -> withoutBalance.remove(line.recipient()));
-        HttpCall call = HttpCall.of("POST", "wallets", issuer.id(), "trials", "payouts")
-                .idempotencyKey(sending.key())
-                .body(JsonObject.EMPTY
-                        .with("asset", asset.symbol())
-                        .with("account", asset.issuerAccount())
-                        .with("lastDay", lastDay.forApi())
-                        .with("lines", lines)
-                        .with("withoutBalance", List.copyOf(withoutBalance)));
+        JsonObject issues = JsonObject.EMPTY.with("lastDay", lastDay.forApi()).with("lines", lines);
         try {
-            return new Trial(
-                    day, balances, sending.session().rensa().connection().json(call));
-        } catch (UnknownOutcomeException e) {
-            // The call is a POST, but changes nothing.
-            throw new WalletUnavailableException("it did not check the table", "", e);
+            return new Trial(day, balances, check(issues, maybeErased, asset, issuer, sending));
         } catch (RefusalException e) {
             if (e.reason() != RefusalReason.IDEMPOTENCY_KEY_REUSED) {
                 throw PayoutTable.inLine(e, balances, sending.session());
@@ -255,7 +279,7 @@ public final class MoveInCommand {
                     .map(payout -> LocalDate.ofInstant(payout.createdAt(), asset.offset()))
                     .filter(day::isAfter)
                     .orElseThrow(() -> otherTable(e, sending));
-            return tryIssuing(table, firstRun, asset, issuer, lastDay, sending);
+            return tryIssuing(table, maybeErased, firstRun, asset, issuer, lastDay, sending);
         }
     }
 

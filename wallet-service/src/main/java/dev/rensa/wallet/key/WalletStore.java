@@ -68,6 +68,8 @@ public interface WalletStore {
 
     boolean isErased(WalletId id);
 
+    boolean hasErased();
+
     /** Names an account; null removes its name. */
     void rename(WalletId id, int index, @Nullable String label);
 }

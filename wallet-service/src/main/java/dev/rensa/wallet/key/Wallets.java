@@ -198,6 +198,11 @@ public final class Wallets {
         return store.isErased(id);
     }
 
+    /** Whether the name of any wallet was erased. */
+    public boolean hasErased() {
+        return store.hasErased();
+    }
+
     /** Whether a stored wallet whose name was erased has this account. */
     public boolean isErased(PublicKey account) {
         return store.holderOf(account).filter(store::isErased).isPresent();

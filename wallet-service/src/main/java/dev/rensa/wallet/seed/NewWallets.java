@@ -124,8 +124,25 @@ public final class NewWallets {
                 && WORD_COUNTS.stream().anyMatch(count -> bringBack(name, reference, count, NO_PASSPHRASE, actor));
     }
 
+    /** Whether the ledger knows a wallet with this reference that the database has lost. Nothing is stored. */
+    public boolean hasLostOwner(String reference, char[] passphrase) {
+        if (!generations.mayBeLost()) {
+            return false;
+        }
+        // A stale node would not know it.
+        phase.require(RecoveryNeed.COMPLETE_HISTORY);
+        WalletName name = new WalletName(reference, reference);
+        return WORD_COUNTS.stream()
+                .map(count ->
+                        generations.firstUnerased(number -> derive(name, pathOf(number, reference), count, passphrase)))
+                .anyMatch(owner -> isUsed(owner.derived()));
+    }
+
     /** The first accounts of the erased wallets that had this reference and no passphrase. It derives some keys. */
     public List<PublicKey> erasedAccounts(String reference) {
+        if (!wallets.hasErased()) {
+            return List.of();
+        }
         WalletName name = new WalletName(reference, reference);
         return WORD_COUNTS.stream()
                 .flatMap(count -> Stream.iterate(0, number -> number + 1)

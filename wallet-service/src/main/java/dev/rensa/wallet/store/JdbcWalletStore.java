@@ -194,6 +194,11 @@ public final class JdbcWalletStore implements WalletStore {
                 .isEmpty();
     }
 
+    @Override
+    public boolean hasErased() {
+        return database.number("SELECT 1 FROM erased_wallet LIMIT 1") == 1;
+    }
+
     private static Wallet read(ResultSet row) throws SQLException {
         return new Wallet(
                 new WalletId(row.getString("id")),

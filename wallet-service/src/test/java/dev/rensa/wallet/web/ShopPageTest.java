@@ -159,7 +159,8 @@ class ShopPageTest extends PageTestBase {
         for (String erased : List.of(leaves, customer(points + "-3"))) {
             when().delete("/wallets/" + erased + "/name").then().statusCode(200);
         }
-        String table = body.formatted("'withoutBalance':['" + points + "-3']", points + "-1", points + "-2");
+        String table =
+                body.formatted("'withoutWallet':['" + points + "-2','" + points + "-3']", points + "-1", points + "-2");
 
         trial("second", table)
                 .body("erased.reference", equalTo(List.of(points + "-2", points + "-3")))

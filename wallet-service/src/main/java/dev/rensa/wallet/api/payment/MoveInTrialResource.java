@@ -42,11 +42,13 @@ import jakarta.ws.rs.core.MediaType;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -100,15 +102,15 @@ public class MoveInTrialResource {
      * The payout of an import.
      *
      * @param lines the recipient of each is a customer's reference
-     * @param withoutBalance the references of the table's other customers. The command line of 0.8 leaves it out, and
-     *     cannot skip erased customers
+     * @param withoutWallet the table's references that may have been erased. Each can cost the derivation of keys. The
+     *     command line of 0.8 leaves it out, and cannot skip erased customers
      */
     public record NewMoveIn(
             @Nullable JsonNode account,
             @Nullable List<PaymentBodies.@Nullable NewTransfer> lines,
             @Nullable String asset,
             @Nullable String lastDay,
-            @Nullable List<@NotNull String> withoutBalance) {}
+            @Nullable List<@NotNull String> withoutWallet) {}
 
     /**
      * What the payout would do.
@@ -146,11 +148,12 @@ public class MoveInTrialResource {
         List<String> references = given.stream()
                 .map(line -> Objects.requireNonNull(line.recipient()))
                 .toList();
-        List<String> others = body.withoutBalance();
-        Map<String, PublicKey> former = others == null
+        List<String> others = body.withoutWallet();
+        Set<String> vacant = others == null ? Set.of() : vacantAmong(others);
+        Map<String, PublicKey> former = others == null || given.isEmpty()
                 ? Map.of()
-                : customers.erasedAndPaid(WalletLookup.account(issuer, account), key, references);
-        List<ErasedCustomer> erased = others == null ? List.of() : erased(references, others, former);
+                : customers.erasedAndPaid(WalletLookup.account(issuer, account), key, references, vacant);
+        List<ErasedCustomer> erased = erased(references, vacant, former);
         if (given.isEmpty()) {
             return new MoveInTrial(false, null, List.of(), erased);
         }
@@ -194,11 +197,15 @@ public class MoveInTrialResource {
         return lines;
     }
 
-    private List<ErasedCustomer> erased(List<String> references, List<String> others, Map<String, PublicKey> former) {
-        PayoutReader.requireFewEnough(others.size());
-        return Stream.concat(references.stream(), others.stream())
+    private Set<String> vacantAmong(List<String> references) {
+        PayoutReader.requireFewEnough(references.size());
+        return references.stream().filter(customers::isVacant).collect(Collectors.toCollection(LinkedHashSet::new));
+    }
+
+    private List<ErasedCustomer> erased(List<String> references, Set<String> vacant, Map<String, PublicKey> former) {
+        return Stream.concat(references.stream(), vacant.stream())
                 .distinct()
-                .filter(reference -> former.containsKey(reference) || customers.isVacant(reference))
+                .filter(reference -> former.containsKey(reference) || vacant.contains(reference))
                 .map(reference -> new ErasedCustomer(
                         reference,
                         Optional.ofNullable(former.get(reference))

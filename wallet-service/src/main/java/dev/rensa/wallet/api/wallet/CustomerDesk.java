@@ -8,6 +8,7 @@ import dev.rensa.wallet.key.WalletName;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** The wallets of customers. They share their routes with other wallets, and the shop keeps them. */
 public interface CustomerDesk {
@@ -27,15 +28,16 @@ public interface CustomerDesk {
     /** The account that an administrator's customer gets. Nothing is stored. */
     PublicKey keyOf(String reference);
 
-    /** Whether an imported customer with this reference was erased, and no wallet has the reference since. */
+    /** Whether a wallet with this reference was erased, and no wallet has the reference since. */
     boolean isVacant(String reference);
 
     /**
      * The accounts of the erased customers whom an earlier run of an import has paid, by their references.
      *
      * @param lines the reference in each line of the import's payout
+     * @param vacant those of the references that are {@link #isVacant}
      */
-    Map<String, PublicKey> erasedAndPaid(Account issuer, String idempotencyKey, List<String> lines);
+    Map<String, PublicKey> erasedAndPaid(Account issuer, String idempotencyKey, List<String> lines, Set<String> vacant);
 
     /** Whether enrollers may serve a wallet. */
     boolean isOpenToEnrollers(WalletId wallet);

@@ -30,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** Answers requests for the wallets of customers, whose words nobody sees or chooses. */
@@ -93,8 +94,9 @@ final class Enrolments implements CustomerDesk {
     }
 
     @Override
-    public Map<String, PublicKey> erasedAndPaid(Account issuer, String idempotencyKey, List<String> lines) {
-        return erased.paidBy(issuer, idempotencyKey, lines);
+    public Map<String, PublicKey> erasedAndPaid(
+            Account issuer, String idempotencyKey, List<String> lines, Set<String> vacant) {
+        return erased.paidBy(issuer, idempotencyKey, lines, vacant);
     }
 
     @Override

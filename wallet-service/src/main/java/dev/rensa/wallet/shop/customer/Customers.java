@@ -96,7 +96,8 @@ public final class Customers {
     /** Whether the ledger knows a customer with this reference whom the database has lost. Nothing is stored. */
     boolean hasLostOwner(String reference) {
         return Stream.of(Origin.values())
-                .anyMatch(origin -> history.of(keyOf(reference, origin)).isPresent());
+                        .anyMatch(origin -> history.of(keyOf(reference, origin)).isPresent())
+                || others.hasLostOwner(reference, new char[0]);
     }
 
     /** The account that a reference gets. Nothing is stored. */

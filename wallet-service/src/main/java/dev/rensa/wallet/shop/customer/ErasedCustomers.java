@@ -75,11 +75,15 @@ public final class ErasedCustomers {
         this.nodes = nodes;
     }
 
-    /** Whether a customer with this reference was erased, and nobody has the reference since, also in a lost time. */
+    /**
+     * Whether a wallet with this reference was erased, and nobody has the reference since, also in a lost time. It can
+     * take some milliseconds, because the id of a wallet with recovery words follows from its keys.
+     */
     public boolean isVacant(String reference) {
-        return Stream.of(Customers.Origin.values())
-                        .anyMatch(origin -> wallets.isErased(wallets.idOf(path(origin, 0, reference))))
-                && wallets.list(WalletQuery.ofReference(reference)).isEmpty()
+        return wallets.list(WalletQuery.ofReference(reference)).isEmpty()
+                && (Stream.of(Customers.Origin.values())
+                                .anyMatch(origin -> wallets.isErased(wallets.idOf(path(origin, 0, reference))))
+                        || !others.erasedAccounts(reference).isEmpty())
                 && !customers.hasLostOwner(reference);
     }
 
@@ -89,8 +93,9 @@ public final class ErasedCustomers {
      *
      * @param key the idempotency key of the import's payout
      * @param lines the reference in each line of that payout
+     * @param vacant those of the references that are {@link #isVacant}
      */
-    public Map<String, PublicKey> paidBy(Account issuer, String key, List<String> lines) {
+    public Map<String, PublicKey> paidBy(Account issuer, String key, List<String> lines, Set<String> vacant) {
         BlockHash network = nodes.requireNetwork().hash();
         Optional<Payout> stored = payouts.findByIdempotencyKey(network, issuer.wallet(), key);
         if (stored.isPresent()) {
@@ -98,12 +103,13 @@ public final class ErasedCustomers {
         }
         List<String> erased = lines.stream()
                 .distinct()
-                .filter(reference -> !formerAccounts(reference).isEmpty())
+                .filter(reference ->
+                        vacant.contains(reference) || !formerAccounts(reference).isEmpty())
                 .toList();
         boolean isLost = !erased.isEmpty()
                 && paid.hasMarked(
                         network, issuer, PayoutSubmitter.firstMarks(issuer.wallet(), key), accounts.get(issuer.key()));
-        return isLost ? amongLost(lostRecipients(network, issuer), erased) : Map.of();
+        return isLost ? amongLost(lostRecipients(network, issuer), erased, vacant) : Map.of();
     }
 
     /** Another table may have these positions too. The comparison of the whole payout then refuses it. */
@@ -122,14 +128,15 @@ public final class ErasedCustomers {
     }
 
     /** The ledger may have only a part of the payout. A line of the rest keeps the last owner's account. */
-    private Map<String, PublicKey> amongLost(Set<PublicKey> recipients, List<String> references) {
+    private Map<String, PublicKey> amongLost(Set<PublicKey> recipients, List<String> references, Set<String> vacant) {
         Map<String, PublicKey> erased = new HashMap<>();
         for (String reference : references) {
-            List<PublicKey> former = formerAccounts(reference);
+            List<PublicKey> former = new ArrayList<>(others.erasedAccounts(reference));
+            former.addAll(formerAccounts(reference));
             former.stream()
                     .filter(recipients::contains)
                     .findFirst()
-                    .or(() -> Optional.of(former.getLast()).filter(_ -> isVacant(reference)))
+                    .or(() -> Optional.of(former.getLast()).filter(_ -> vacant.contains(reference)))
                     .ifPresent(account -> erased.put(reference, account));
         }
         return erased;

@@ -48,6 +48,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -280,14 +281,13 @@ class RestoreStoryTest {
         restore();
         WalletBench wallet = cafe.shop.wallet;
         wallet.wallets().eraseName(customers.get(1).wallet().id());
-        ErasedCustomers erased = erasedCustomers();
         PublicKey former = keyOf(customers.get(1));
 
-        assertThat(erased.paidBy(cafe.issuer, "another table", references)).isEmpty();
-        assertThat(erased.paidBy(cafe.issuer, "move-in", references)).isEqualTo(Map.of("2", former));
+        assertThat(paidBy("another table", references)).isEmpty();
+        assertThat(paidBy("move-in", references)).isEqualTo(Map.of("2", former));
         moveIn(lines);
 
-        assertThat(erased.paidBy(cafe.issuer, "move-in", references)).isEqualTo(Map.of("2", former));
+        assertThat(paidBy("move-in", references)).isEqualTo(Map.of("2", former));
         assertThat(cafe.shop.lots(former, cafe.points.id())).isEqualTo(Map.of(Day.NEVER, 70L));
     }
 
@@ -305,8 +305,7 @@ class RestoreStoryTest {
         moveIn(List.of(new Issue(cafe.points.id(), keyOf(enrol("7", Origin.ADMINISTRATOR)), Day.NEVER, 70, "")));
         restore();
 
-        assertThat(erasedCustomers().paidBy(cafe.issuer, "move-in", List.of("7")))
-                .isEmpty();
+        assertThat(paidBy("move-in", List.of("7"))).isEmpty();
         assertThat(erasedCustomers().isVacant("7")).isFalse();
         assertThat(erasedCustomers().isVacant("8")).as("a desk's customer").isTrue();
     }
@@ -317,10 +316,8 @@ class RestoreStoryTest {
         moveIn(List.of(new Issue(cafe.points.id(), keyOf(mistyped), Day.NEVER, 70, "")));
         cafe.shop.wallet.wallets().eraseName(mistyped.wallet().id());
 
-        assertThat(erasedCustomers().paidBy(cafe.issuer, "move-in", List.of("3010")))
-                .isEmpty();
-        assertThat(erasedCustomers().paidBy(cafe.issuer, "move-in", List.of("3001")))
-                .containsOnlyKeys("3001");
+        assertThat(paidBy("move-in", List.of("3010"))).isEmpty();
+        assertThat(paidBy("move-in", List.of("3001"))).containsOnlyKeys("3001");
     }
 
     @Test
@@ -332,10 +329,16 @@ class RestoreStoryTest {
         RecoveryPhase phase = cafe.shop.wallet.engine().phase();
         phase.update(phase.state(), Set.of(RecoveryWait.BLOCKS), Set.of());
 
-        assertThatThrownBy(() -> erasedCustomers().paidBy(cafe.issuer, "new", List.of("7")))
+        assertThatThrownBy(() -> paidBy("new", List.of("7")))
                 .isInstanceOfSatisfying(
                         TransferRefusedException.class,
                         e -> assertThat(e.document().code()).isEqualTo("busy"));
+    }
+
+    private Map<String, PublicKey> paidBy(String key, List<String> lines) {
+        ErasedCustomers erased = erasedCustomers();
+        return erased.paidBy(
+                cafe.issuer, key, lines, lines.stream().filter(erased::isVacant).collect(Collectors.toSet()));
     }
 
     private ErasedCustomers erasedCustomers() {
