@@ -193,6 +193,13 @@ public final class Wallets {
         }
     }
 
+    /** How a stored wallet spells a reference. */
+    public Optional<String> spellingOf(TypedReference reference) {
+        return reference.spellings().stream()
+                .filter(each -> !list(WalletQuery.ofReference(each)).isEmpty())
+                .findFirst();
+    }
+
     /** Whether a wallet's name was erased. The wallet need not be stored. */
     public boolean isErased(WalletId id) {
         return store.isErased(id);

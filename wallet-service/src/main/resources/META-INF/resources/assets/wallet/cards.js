@@ -5,7 +5,7 @@ import { announce, ask, copy, copyText, fillList, say, setOptional, setText, tim
 import { clicks, submits } from "./forms.js";
 import { labelOf } from "./names.js";
 import { addressOf } from "./place.js";
-import { findByReference, plainReference } from "./references.js";
+import { findByReference } from "./references.js";
 import { showUntilDone } from "./secret.js";
 
 export async function cardsView(id) {
@@ -110,7 +110,7 @@ async function signUp(label, typed, isLost) {
   }
   try {
     // A repetition completes an admission, and tells whether the customer has returned after a restore.
-    return requireSameName(await post("/wallets?customer=true", { label, reference: known?.reference ?? plainReference(typed) }));
+    return requireSameName(await post("/wallets?anyWidth=true&customer=true", { label, reference: typed }));
   } catch (failure) {
     // An administrator cannot repeat what the desk has created, but may give that customer a card.
     if (known && failure.code === "reference-taken") {

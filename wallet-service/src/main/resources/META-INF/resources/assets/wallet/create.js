@@ -2,7 +2,7 @@
 import { DISTINCT_NAME, explain, get, post, query } from "./api.js";
 import { announce, ask, copy, once, say } from "./dom.js";
 import { status } from "./network.js";
-import { findByReference, plainReference } from "./references.js";
+import { findByReference } from "./references.js";
 
 const WORDS_ASKED = 3;
 
@@ -32,8 +32,7 @@ async function make(parts, view) {
     parts.error.textContent = request;
     return;
   }
-  const typed = parts.reference.value.trim();
-  const reference = plainReference(typed) || undefined;
+  const reference = parts.reference.value.trim() || undefined;
   if (request.words && request.passphrase && !reference) {
     parts.error.textContent = say("passphraseNeedsReference");
     parts.reference.closest("details").open = true;
@@ -50,11 +49,11 @@ async function make(parts, view) {
       return;
     }
     // The API answers a known reference with its wallet, which would look like a new one here.
-    const existing = reference && (await findByReference(typed));
+    const existing = reference && (await findByReference(reference));
     if (existing) {
       throw new Error(say("referenceTaken", existing.label));
     }
-    wallet = await post("/wallets", { ...request, reference }, DISTINCT_NAME);
+    wallet = await post(reference ? "/wallets?anyWidth=true" : "/wallets", { ...request, reference }, DISTINCT_NAME);
   } catch (failure) {
     if (view.attempt) {
       view.attempt.isUnanswered ||= Boolean(failure.unsure);

@@ -24,7 +24,7 @@ class CustomerPageTest extends PageTestBase {
     void shouldCreateOneCustomerAfterALostAnswer() {
         Page page = open("en", ColorScheme.LIGHT, DESKTOP);
         List<String> created = new ArrayList<>();
-        page.route(url -> url.endsWith("/wallets?customer=true"), route -> {
+        page.route(url -> url.endsWith("customer=true"), route -> {
             var answer = route.fetch();
             created.add(JsonPath.from(answer.text()).getString("id"));
             if (created.size() == 1) {

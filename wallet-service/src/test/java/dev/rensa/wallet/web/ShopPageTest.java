@@ -22,6 +22,9 @@ import dev.rensa.wallet.fixture.FakeNetwork;
 import dev.rensa.wallet.fixture.GuardedSettings;
 import dev.rensa.wallet.fixture.Rounds;
 import dev.rensa.wallet.fixture.WalletSteps;
+import dev.rensa.wallet.shop.customer.Customers;
+import dev.rensa.wallet.store.WalletDatabase;
+import dev.rensa.wallet.transfer.recovery.RestoreReview;
 import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.RestAssured;
@@ -29,6 +32,7 @@ import io.restassured.http.ContentType;
 import io.restassured.path.json.JsonPath;
 import io.restassured.response.ValidatableResponse;
 import io.restassured.specification.RequestSpecification;
+import jakarta.inject.Inject;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -55,6 +59,15 @@ class ShopPageTest extends PageTestBase {
     private String shop;
     private String tillKey;
     private JsonPath card;
+
+    @Inject
+    WalletDatabase database;
+
+    @Inject
+    RestoreReview review;
+
+    @Inject
+    Customers customers;
 
     @Override
     @BeforeEach
@@ -105,6 +118,46 @@ class ShopPageTest extends PageTestBase {
 
         cardsOf(wide).body("cards", hasSize(1));
         cardsOf(withReference("471101").extract().path("wallets[0].id")).body("cards", hasSize(2));
+        expectConsoleError("Failed to load resource");
+    }
+
+    @Test
+    void shouldCreateNoSecondCustomerForOneWhomTheDeskMayNotServe() {
+        customer("４７１１－２００");
+        Page desk = signIn(key("enroller"), "/new/customer");
+
+        for (String typed : List.of("４７１１－２００", "4711-200", "４７１１ー２００")) {
+            desk.reload();
+            signUp(desk, typed, false);
+
+            assertThat(desk.locator("form [data-part=error]")).containsText("no enroller has created");
+        }
+
+        withReference("4711-200").body("wallets", empty());
+        expectConsoleError("Failed to load resource");
+    }
+
+    @Test
+    void shouldBringBackALostCustomerWhoseReferenceIsFullWidth() {
+        openTheShop(true);
+        String lost = new Address("rns", customers.keyOf("４７１１３００", Customers.Origin.ADMINISTRATOR)).toString();
+        carryOut(shop, chain, move("issue", "30", points, lost));
+        database.update("INSERT INTO restore_review (id, cause, lost_from, lost_until, compared, confirmed_at)"
+                + " VALUES (1, 'restore', 1000, 2000, 1, 3000)");
+        try {
+            review.refresh();
+            Page office = signIn(GuardedSettings.ADMIN_KEY, "/new/customer");
+
+            signUp(office, "4711300", false);
+            office.locator("dialog[open] [data-part=yes]").click();
+
+            assertThat(office.locator("dialog.new-card")).isVisible();
+            withReference("４７１１３００").body("wallets[0].address", equalTo(lost));
+            withReference("4711300").body("wallets", empty());
+        } finally {
+            database.update("DELETE FROM restore_review");
+            review.refresh();
+        }
         expectConsoleError("Failed to load resource");
     }
 

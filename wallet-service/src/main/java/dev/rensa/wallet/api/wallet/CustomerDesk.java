@@ -2,6 +2,7 @@ package dev.rensa.wallet.api.wallet;
 
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.wallet.key.Account;
+import dev.rensa.wallet.key.TypedReference;
 import dev.rensa.wallet.key.Wallet;
 import dev.rensa.wallet.key.WalletId;
 import dev.rensa.wallet.key.WalletName;
@@ -21,6 +22,9 @@ public interface CustomerDesk {
 
     /** Stores the lost customer with this reference, if the ledger knows one. */
     boolean bringBack(WalletName name, String reference);
+
+    /** The spelling of the stored or lost wallet that has a reference, and otherwise the plain one. */
+    String spellingOf(TypedReference reference, char[] passphrase);
 
     /** Whether an enroller has created a wallet. */
     boolean isEnrolled(WalletId wallet);

@@ -52,6 +52,11 @@ public final class WalletBodies {
 
             @Size(min = 1, max = Wallet.MAX_ACCOUNTS) @Schema(pattern = TextFormats.ADDRESS) @Nullable
             List<String> addresses) {
+
+        NewWallet withReference(String spelling) {
+            return new NewWallet(label, spelling, mnemonic, words, passphrase, addresses);
+        }
+
         @Override
         public String toString() {
             return "NewWallet[" + label + "]";

@@ -17,6 +17,7 @@ import dev.rensa.wallet.api.common.WalletInputs.PageLimit;
 import dev.rensa.wallet.api.common.WalletLookup;
 import dev.rensa.wallet.api.load.Watched;
 import dev.rensa.wallet.key.Account;
+import dev.rensa.wallet.key.TypedReference;
 import dev.rensa.wallet.key.Wallet;
 import dev.rensa.wallet.key.WalletId;
 import dev.rensa.wallet.key.WalletQuery;
@@ -50,7 +51,9 @@ import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.regex.Pattern;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.media.Content;
@@ -129,8 +132,15 @@ public class WalletResource {
                     @DefaultValue("false")
                     @Schema(description = "Show no words, and derive the keys from `reference`, as for an enroller")
                     boolean customer,
-            @NotNull @Valid WalletBodies.NewWallet body,
+            @QueryParam("anyWidth")
+                    @DefaultValue("false")
+                    @Schema(
+                            description =
+                                    "Take `reference` for that of a stored or lost wallet which differs only in full-width characters. A new wallet gets the plain form")
+                    boolean anyWidth,
+            @NotNull @Valid WalletBodies.NewWallet given,
             @Context HttpServerRequest request) {
+        WalletBodies.NewWallet body = anyWidth ? respelled(given) : given;
         names.checkNewWallet(request, body.label().strip(), body.reference());
         if (customer || !caller.has(Role.ADMIN)) {
             return customers.answer(body);
@@ -151,6 +161,19 @@ public class WalletResource {
                                     .map(Network::hash)
                                     .ifPresentOrElse(received::requestSearch, received::requestSearches);
                         }));
+    }
+
+    private WalletBodies.NewWallet respelled(WalletBodies.NewWallet body) {
+        String typed = body.reference();
+        if (typed == null) {
+            return body;
+        }
+        char[] passphrase = Objects.requireNonNullElse(body.passphrase(), "").toCharArray();
+        try {
+            return body.withReference(customers.spellingOf(new TypedReference(typed), passphrase));
+        } finally {
+            Arrays.fill(passphrase, '\0');
+        }
     }
 
     @GET
@@ -174,7 +197,13 @@ public class WalletResource {
             @QueryParam("reference")
                     @Schema(description = "Only the wallet with this reference", minLength = 1)
                     @Nullable
-                    String reference,
+                    String given,
+            @QueryParam("anyWidth")
+                    @DefaultValue("false")
+                    @Schema(
+                            description =
+                                    "If no wallet has `reference`, find one whose reference differs only in full-width characters")
+                    boolean anyWidth,
             @QueryParam("label") @Schema(description = "Only wallets with exactly this label", minLength = 1) @Nullable
                     String label,
             @QueryParam("q")
@@ -184,6 +213,9 @@ public class WalletResource {
                             minLength = 1)
                     @Nullable
                     String q) {
+        String reference = anyWidth && given != null
+                ? wallets.spellingOf(new TypedReference(given)).orElse(given)
+                : given;
         if (!caller.has(Role.READER)) {
             if (reference == null || label != null || q != null || after != null || offset > 0) {
                 throw new ProblemException(WalletProblem.ROLE_MISSING, "an enroller may only look up one `reference`");

@@ -11,6 +11,7 @@ import dev.rensa.wallet.api.wallet.WalletBodies;
 import dev.rensa.wallet.api.wallet.WalletPresenter;
 import dev.rensa.wallet.api.wallet.WalletViews;
 import dev.rensa.wallet.key.Account;
+import dev.rensa.wallet.key.TypedReference;
 import dev.rensa.wallet.key.Wallet;
 import dev.rensa.wallet.key.WalletExistsException;
 import dev.rensa.wallet.key.WalletId;
@@ -76,6 +77,11 @@ final class Enrolments implements CustomerDesk {
     @Override
     public boolean bringBack(WalletName name, String reference) {
         return customers.bringBack(name, reference, caller.actor());
+    }
+
+    @Override
+    public String spellingOf(TypedReference reference, char[] passphrase) {
+        return customers.spellingOf(reference, passphrase);
     }
 
     @Override

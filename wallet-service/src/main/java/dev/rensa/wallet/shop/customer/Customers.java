@@ -2,6 +2,7 @@ package dev.rensa.wallet.shop.customer;
 
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.wallet.access.AuditLog;
+import dev.rensa.wallet.key.TypedReference;
 import dev.rensa.wallet.key.Wallet;
 import dev.rensa.wallet.key.WalletExistsException;
 import dev.rensa.wallet.key.WalletName;
@@ -93,7 +94,22 @@ public final class Customers {
                         .anyMatch(origin -> bringBack(lastOwner(name, reference, origin, actor), origin, actor));
     }
 
-    /** Whether the ledger knows a customer with this reference whom the database has lost. Nothing is stored. */
+    /**
+     * The spelling of the wallet that has a reference, in the database or in a lost time, and otherwise the plain one.
+     *
+     * @param passphrase BIP-39's, empty for none
+     */
+    public String spellingOf(TypedReference reference, char[] passphrase) {
+        return wallets.spellingOf(reference)
+                .or(() -> reference.spellings().stream()
+                        .filter(each -> generations.mayBeLost()
+                                && (hasLostOwner(each)
+                                        || (passphrase.length > 0 && others.hasLostOwner(each, passphrase))))
+                        .findFirst())
+                .orElseGet(reference::plain);
+    }
+
+    /** Whether the ledger knows a wallet with this reference that the database has lost. Nothing is stored. */
     boolean hasLostOwner(String reference) {
         return Stream.of(Origin.values())
                         .anyMatch(origin -> history.of(keyOf(reference, origin)).isPresent())
