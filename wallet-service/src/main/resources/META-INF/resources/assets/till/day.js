@@ -1,6 +1,6 @@
 // The sales of a day, and its totals for closing the till.
 import { explain, get, query } from "../wallet/api.js";
-import { ZONE } from "../wallet/days.js";
+import { plusDays, ZONE } from "../wallet/days.js";
 import { copy, fillList, say, setOptional, setText, timeText } from "../wallet/dom.js";
 import { exact, grouped, show } from "../wallet/money.js";
 import { timeOfDay } from "../card/texts.js";
@@ -55,13 +55,28 @@ export function dayOf(parts, counter) {
   return refresh;
 }
 
-async function load({ asset }, day, dayBegins, pages) {
+/**
+ * The whole hours by which this browser's clock is ahead of an asset's days. Summer time does not count, because the
+ * days would then overlap or leave a gap when it changes.
+ */
+function hoursAhead({ utcOffsetMinutes = 0 }) {
+  const offsets = [0, 6].map((month) => -new Date(new Date().getFullYear(), month).getTimezoneOffset());
+  return offsets.includes(utcOffsetMinutes) ? 0 : Math.round((Math.min(...offsets) - utcOffsetMinutes) / 60);
+}
+
+/** The wallet counts days and hours in the asset's zone, and the cashier in the browser's. */
+async function load(definition, chosenDay, hour, pages) {
+  const { asset } = definition;
+  const begins = Number(hour) - hoursAhead(definition);
+  const daysAhead = Math.floor(begins / 24);
+  const dayBegins = begins - daysAhead * 24 || undefined;
+  const day = chosenDay && plusDays(chosenDay, daysAhead);
   const first = await get(`/sales${query({ asset, day, dayBegins, limit: PAGE })}`);
   for (let page = 1; page < pages && first.next; page++) {
     const { sales, next } = await get(`/sales${query({ asset, day: first.day, dayBegins, limit: PAGE, before: first.next })}`);
     Object.assign(first, { sales: [...first.sales, ...sales], next });
   }
-  return first;
+  return { ...first, day: plusDays(first.day, -daysAhead) };
 }
 
 function showDay(parts, page, chosenDay, counter) {
@@ -92,10 +107,9 @@ function showDay(parts, page, chosenDay, counter) {
   fillList(parts.sales, sales, (sale) => sale.order, make, fillSale);
 }
 
-/** Says why the date or the totals may not be what the cashier expects. */
-function explainTotals(parts, { day, dayBegins, fromMillis, untilMillis, symbol, totals, sales, recovering }) {
-  const isLocal = new Date(`${day}T${String(dayBegins).padStart(2, "0")}:00`).getTime() === fromMillis;
-  setOptional(parts.zone, !isLocal && say("tillOtherZone", symbol, timeText(fromMillis), timeText(untilMillis), ZONE));
+/** Says what the day covers, and why its totals may not be what the cashier expects. */
+function explainTotals(parts, { fromMillis, untilMillis, totals, sales, recovering }) {
+  setOptional(parts.zone, say("tillDaySpan", timeText(fromMillis), timeText(untilMillis), ZONE));
   parts.recovering.hidden = !recovering;
   const listed = sales.flatMap((sale) => (sale.cancelled ? [] : sale.refunds)).filter(({ state }) => state === "final");
   parts.otherRefunds.hidden = totals.refunds <= listed.length;

@@ -278,7 +278,7 @@ class ShopPageTest extends PageTestBase {
         sell("lunch", "'quantity':'20'");
         undoAsOwner("lunch");
         Page till = openTheTill();
-        assertThat(till.locator("[data-part=zone]")).containsText(Pattern.compile("9:00.*9:00.*Asia/Tokyo"));
+        assertThat(till.locator("[data-part=zone]")).containsText(Pattern.compile("12:00.AM.*12:00.AM.*Asia/Tokyo"));
         assertThat(till.locator("[data-part=otherRefunds]")).isHidden();
         assertThat(till.locator("[data-part=recovering]")).isHidden();
 
@@ -288,6 +288,25 @@ class ShopPageTest extends PageTestBase {
         assertThat(till.locator("[data-part=otherRefunds]")).isVisible();
         assertThat(till.locator("[data-part=recovering]")).isVisible();
         Chromium.requireAccessible(till);
+    }
+
+    @Test
+    void shouldCountDaysInTheZoneOfTheTill() {
+        // The ledger's time is the morning of New Year's Day in Tokyo, and still 31 December for the asset.
+        openTheShop(true, -600);
+        sell("night", "'quantity':'20'");
+        Page till = openTheTill();
+        Locator date = till.locator("input[data-part=day]");
+        Locator span = till.locator("[data-part=zone]");
+
+        assertThat(date).hasValue("2026-01-01");
+        assertThat(till.locator(".sales li")).containsText("night");
+
+        date.fill("2025-12-30");
+        assertThat(span).containsText(Pattern.compile("Dec 30, 2025, 12:00.AM to Dec 31, 2025, 12:00.AM .Asia/Tokyo"));
+        assertThat(till.locator(".sales li")).hasCount(0);
+        till.locator("[data-part=hour]").selectOption("22");
+        assertThat(span).containsText(Pattern.compile("Dec 30, 2025, 10:00.PM to Dec 31, 2025, 10:00.PM"));
     }
 
     @Test
@@ -322,6 +341,10 @@ class ShopPageTest extends PageTestBase {
 
     /** A shop that issues its own points, whose days follow UTC, and a card with 100 of them. */
     private void openTheShop(boolean isControllable) {
+        openTheShop(isControllable, 0);
+    }
+
+    private void openTheShop(boolean isControllable, int utcOffsetMinutes) {
         shop = WalletSteps.wallet("Shop of " + points);
         String customer = customer(points);
         chain.fund(Address.parse(WalletSteps.address(shop), "rns").key(), 500_000_000);
@@ -329,8 +352,8 @@ class ShopPageTest extends PageTestBase {
         carryOut(
                 shop,
                 chain,
-                "{'kind':'define','definition':{'symbol':'%s','controllable':%s},'validity':{'days':90}}"
-                        .formatted(points, isControllable),
+                "{'kind':'define','definition':{'symbol':'%s','controllable':%s,'utcOffsetMinutes':%d},'validity':{'days':90}}"
+                        .formatted(points, isControllable, utcOffsetMinutes),
                 move("issue", "100", points, WalletSteps.address(customer)));
         card = when().post("/wallets/" + customer + "/cards").jsonPath();
         tillKey =

@@ -12,7 +12,8 @@ public record TillAssetView(
         int decimals,
         String maxCharge,
         String maxEarn,
-        boolean controllable) {
+        boolean controllable,
+        int utcOffsetMinutes) {
 
     public static TillAssetView of(Till.Allowance allowance) {
         AssetDefinition asset = allowance.definition();
@@ -23,6 +24,7 @@ public record TillAssetView(
                 asset.decimals(),
                 asset.toQuantity(allowance.maxCharge()),
                 asset.toQuantity(allowance.maxEarn()),
-                asset.is(AssetFlag.CONTROLLABLE));
+                asset.is(AssetFlag.CONTROLLABLE),
+                asset.utcOffsetMinutes());
     }
 }
