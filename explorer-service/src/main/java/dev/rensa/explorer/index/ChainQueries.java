@@ -10,7 +10,9 @@ import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.protocol.work.Work;
 import dev.rensa.service.database.Database;
 import dev.rensa.service.database.DatabaseException;
+import dev.rensa.service.database.Sql;
 import jakarta.inject.Singleton;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
@@ -213,11 +215,36 @@ public final class ChainQueries {
 
     /** Some transactions with a memo that begins with a text, newest first. */
     public List<IndexedTransaction> withMemoPrefix(String prefix, int limit) {
+        return byMemo("%1$s >= ? AND %1$s < ? ORDER BY %1$s, place", rangeOf(prefix), limit);
+    }
+
+    /** The memo of an operation, and the {@link IndexedTransaction#place} of its transaction. */
+    public record PlacedMemo(String memo, long place) {}
+
+    /** Some memos of operations that begin with a text, before a place. It reads no transaction. */
+    public List<PlacedMemo> operationMemos(String prefix, long before, int limit) {
+        return database.query(
+                "SELECT memo, place FROM operation_memo WHERE memo >= ? AND memo < ? AND place < ? ORDER BY memo, place LIMIT ?",
+                row -> new PlacedMemo(new String(row.getBytes(1), StandardCharsets.UTF_8), row.getLong(2)),
+                rangeOf(prefix),
+                before,
+                limit);
+    }
+
+    /** The transactions at some places, newest first. */
+    public List<IndexedTransaction> at(List<Long> places) {
+        return database.query(
+                TRANSACTIONS + "WHERE t.place IN " + Sql.placeholders(places.size()) + " ORDER BY t.place DESC",
+                Rows::transaction,
+                places);
+    }
+
+    private static List<byte[]> rangeOf(String prefix) {
         byte[] lowest = Rows.utf8(prefix);
         // No text of UTF-8 contains the byte 0xff.
         byte[] highest = Arrays.copyOf(lowest, lowest.length + 1);
         highest[lowest.length] = (byte) 0xff;
-        return byMemo("%1$s >= ? AND %1$s < ? ORDER BY %1$s, place", List.of(lowest, highest), limit);
+        return List.of(lowest, highest);
     }
 
     private List<IndexedTransaction> byMemo(String condition, List<?> bounds, int limit) {

@@ -10,6 +10,7 @@ import dev.rensa.explorer.index.IndexedTransaction;
 import dev.rensa.protocol.asset.AssetDefinition;
 import dev.rensa.protocol.transaction.AssetTransaction;
 import dev.rensa.protocol.transaction.CoinTransaction;
+import dev.rensa.protocol.transaction.OperationKind;
 import dev.rensa.protocol.transaction.OperationLabel;
 import dev.rensa.protocol.transaction.Transaction;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -17,6 +18,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Predicate;
+import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 
 /** Finds assets and memos. */
@@ -29,7 +31,7 @@ class LedgerSearch {
     /** Names have no index, so a search reads those of at most this many assets. */
     private static final int MAX_NAMES = 1_000;
 
-    /** Memos with marks are not indexed by time, so a search reads at most this many that begin with an order number. */
+    /** Memos with marks are not indexed by time, so a search reads at most this many memos that begin with an order number. */
     private static final int MAX_MARKED = 1_000;
 
     /** A transaction with its place on the chain. */
@@ -72,15 +74,32 @@ class LedgerSearch {
      * Newest first, before a place. An order number also finds its earning and its refunds, whose memos go on with marks.
      */
     List<Placed> byMemo(String memo, long before, int limit) {
-        return Stream.concat(
-                        queries.withMemo(memo, before, limit).stream(),
-                        queries.withMemoPrefix(memo + " ", MAX_MARKED).stream())
-                .filter(found -> found.place() < before)
-                .flatMap(found -> matches(List.of(found), memo::equals).map(match -> new Placed(found.place(), match)))
+        return Stream.concat(placed(queries.withMemo(memo, before, limit), memo), marked(memo, before, limit).stream())
                 .distinct()
                 .sorted(Comparator.comparingLong(Placed::place).reversed())
                 .limit(limit)
                 .toList();
+    }
+
+    /** Reads transactions only until the page is full, and none whose memo merely begins with the order number. */
+    private List<Placed> marked(String order, long before, int limit) {
+        return queries.operationMemos(order + " ", before, MAX_MARKED).stream()
+                .filter(found -> Stream.of(OperationKind.values())
+                        .anyMatch(kind -> OperationLabel.of(kind.code(), found.memo())
+                                .memo()
+                                .equals(order)))
+                .map(ChainQueries.PlacedMemo::place)
+                .distinct()
+                .sorted(Comparator.reverseOrder())
+                .gather(Gatherers.windowFixed(limit))
+                .flatMap(places -> placed(queries.at(places), order))
+                .limit(limit)
+                .toList();
+    }
+
+    private static Stream<Placed> placed(List<IndexedTransaction> found, String memo) {
+        return found.stream()
+                .flatMap(each -> matches(List.of(each), memo::equals).map(match -> new Placed(each.place(), match)));
     }
 
     /** Searches transactions that the index does not have yet. */

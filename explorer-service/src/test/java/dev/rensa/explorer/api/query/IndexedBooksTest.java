@@ -324,6 +324,34 @@ class IndexedBooksTest {
     }
 
     @Test
+    void shouldDecodeOnlyTheTransactionsOfOnePageOfASearch() {
+        String marked = ShopMark.of(BOB.publicKey(), "till").on("4712");
+        TestChain chain = CAFE;
+        long nonce = 2;
+        for (String memo : List.of(marked, marked, marked, "4712 by hand")) {
+            chain = chain.withAt(
+                    chain.tip().header().timestampMillis() + 1,
+                    Cafe.signed(
+                            GENESIS,
+                            BOB,
+                            nonce++,
+                            Amount.ZERO,
+                            new AssetOperation.Issue(POINT.id(), BOB.publicKey(), Cafe.JUNE, 1, memo)));
+        }
+        index(chain);
+        LedgerSearch search = new LedgerSearch(database.assets(), database.queries());
+        List<LedgerSearch.Placed> all = search.byMemo("4712", AccountHistory.END, 9);
+        assertThat(all).hasSize(3);
+        assertThat(search.byMemo("4712", all.get(1).place(), 2)).containsExactly(all.getLast());
+
+        // A transaction that is cut off cannot be decoded.
+        database.execute("UPDATE transfer SET raw = substr(raw, 1, 50) WHERE place > "
+                + all.getFirst().place() + " OR place = " + all.getLast().place());
+
+        assertThat(search.byMemo("4712", AccountHistory.END, 2)).isEqualTo(all.subList(0, 2));
+    }
+
+    @Test
     void shouldFilterByTheMemoThatAnOperationShows() throws IOException {
         String refund = "4712 " + "9f".repeat(16);
         PublicKey alice = ALICE.publicKey();
