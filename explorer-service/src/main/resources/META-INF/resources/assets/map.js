@@ -62,7 +62,7 @@ export class NodeMap {
 
   read() {
     const data = document.getElementById("map-data");
-    const spots = [...data.children].map(({ dataset }) => ({ ...dataset, name: dataset.name.replace(/^https?:\/\//, ""), lost: "lost" in dataset }));
+    const spots = [...data.children].map(({ dataset }) => ({ ...dataset, lost: "lost" in dataset }));
     placeOnRing(spots);
     this.byId = new Map(spots.map((spot) => [spot.id, spot]));
     this.crowded = spots.length > mostNamed;

@@ -43,7 +43,8 @@ class PagesTest {
         assertThat(page)
                 .contains("The nodes are split over 2 chains")
                 .contains("node-1", "node-2", "node-3", "another branch")
-                .contains("no connection to http://127.0.0.1:1")
+                .contains("no connection to http://127.0.0.1:1", "<bdi>Unknown node</bdi>")
+                .doesNotContain("<bdi>http", "data-name=\"http", "\"silent\">http")
                 .contains("<svg")
                 .contains("/block/" + ABANDONED.tip().hash())
                 .contains("nowhere.invalid");

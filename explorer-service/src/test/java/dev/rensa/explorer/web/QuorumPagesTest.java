@@ -117,7 +117,9 @@ class QuorumPagesTest {
                 .contains("Must agree 3", "May still go offline 1", "May be malicious 1")
                 .contains("connected to 1 of 4 nodes", "remove: node-")
                 .contains("node-4 Slot " + EVIDENCE_SLOT, "two processes use the same node key")
-                .contains("DELETE /validators/" + accused, "Reported by node-2")
+                .contains("rensa validators remove " + accused, "rensa validators arm", "Reported by node-2")
+                .contains("so a count can fall")
+                .doesNotContain("/validators/")
                 .contains(
                         "Current version 2",
                         "Armed for rules 3 node-",
