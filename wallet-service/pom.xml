@@ -29,6 +29,11 @@
             <artifactId>rensa-service-base</artifactId>
         </dependency>
         <dependency>
+            <!-- It reads the keys and signatures of HSMs. -->
+            <groupId>dev.rensa</groupId>
+            <artifactId>rensa-client</artifactId>
+        </dependency>
+        <dependency>
             <groupId>io.quarkus</groupId>
             <artifactId>quarkus-rest-jackson</artifactId>
         </dependency>

@@ -61,11 +61,13 @@ class HouseRulesTest extends PackageRules {
             Map.entry("seed", Set.of("problem", "access", "key", "node", "received", "transfer")),
             Map.entry("listing", Set.of("asset", "entry", "key", "received", "transfer")),
             Map.entry("books", Set.of("problem", "asset", "entry", "key", "node", "transfer")),
+            Map.entry("joint", Set.of("problem", "access", "asset", "key", "node", "transfer")),
             Map.entry("webhook", Set.of("key", "transfer")),
             Map.entry("backup", Set.of("problem", "key")),
             Map.entry(
                     "store",
                     Set.of(
+                            "joint",
                             "problem",
                             "asset",
                             "access",
@@ -80,6 +82,7 @@ class HouseRulesTest extends PackageRules {
             Map.entry(
                     "api",
                     Set.of(
+                            "joint",
                             "problem",
                             "asset",
                             "access",
@@ -118,6 +121,7 @@ class HouseRulesTest extends PackageRules {
             Map.entry(
                     "app",
                     Set.of(
+                            "joint",
                             "access",
                             "key",
                             "policy",
@@ -140,7 +144,8 @@ class HouseRulesTest extends PackageRules {
     /** The parts of the API, each after all that it may import. */
     @Test
     void shouldKeepTheSubjectsOfTheApiApart() {
-        List<String> parts = List.of("common", "caller", "books", "asset", "wallet", "payment", "event", "admin");
+        List<String> parts =
+                List.of("common", "caller", "books", "asset", "wallet", "payment", "joint", "event", "admin");
         for (int index = 0; index < parts.size() - 1; index++) {
             noClasses()
                     .that()

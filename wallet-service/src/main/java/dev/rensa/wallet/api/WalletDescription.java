@@ -198,7 +198,14 @@ public final class WalletDescription implements OASFilter {
 
     private static String types() {
         String type = Stream.concat(
-                        Stream.of("transfer", "received", "asset-transfer", "asset-received", "chain"),
+                        Stream.of(
+                                "transfer",
+                                "received",
+                                "asset-transfer",
+                                "asset-received",
+                                "entry",
+                                "proposal",
+                                "chain"),
                         Stream.of(NoticeType.values()).map(NoticeType::code))
                 .map(name -> name.replace(".", "[.]"))
                 .collect(Collectors.joining("|", "(", ")"));

@@ -42,4 +42,14 @@ public final class AccountKeys {
             Arrays.fill(seed, (byte) 0);
         }
     }
+
+    /** The key that signs for joint accounts, which the caller destroys. */
+    static PrivateKey deriveSigner(WalletSecret secret) {
+        byte[] seed = secret.toSeed();
+        try {
+            return AccountPath.deriveSigner(seed);
+        } finally {
+            Arrays.fill(seed, (byte) 0);
+        }
+    }
 }

@@ -311,6 +311,17 @@ public final class Wallets {
         return keys.get(wallet, index, account);
     }
 
+    /**
+     * The key with which a wallet signs for joint accounts. The caller closes it.
+     *
+     * @throws VaultLockedException if the vault is locked
+     */
+    public PrivateKey signerKey(WalletId wallet) {
+        try (WalletSecret secret = secret(wallet)) {
+            return AccountKeys.deriveSigner(secret);
+        }
+    }
+
     /** Loads the key of an account that is about to pay, so that the writer's single thread need not. */
     public void prepareKey(Account account) {
         keys.prepare(account);

@@ -7,6 +7,8 @@ import dev.rensa.protocol.api.TransactionView;
 import dev.rensa.protocol.api.ValidatorsView;
 import dev.rensa.protocol.api.asset.AssetView;
 import dev.rensa.protocol.api.asset.LotsView;
+import dev.rensa.protocol.api.joint.ProposalView;
+import dev.rensa.protocol.api.joint.ProposalsView;
 import dev.rensa.protocol.api.route.AssetApi;
 import dev.rensa.protocol.api.route.HistoryApi;
 import dev.rensa.protocol.api.route.NodeApi;
@@ -179,6 +181,16 @@ public final class HttpNode extends RestNode implements Node {
     @Override
     public ReceiptDocument receipt(TransactionId transaction) throws NodeRefusalException {
         return calls.command(() -> quorum.receipt(transaction.toHex()));
+    }
+
+    @Override
+    public Optional<ProposalsView> proposals(String address) {
+        return calls.attempt(() -> api.proposals(address));
+    }
+
+    @Override
+    public void share(ProposalView proposal) throws NodeRefusalException {
+        var _ = calls.command(() -> api.share(proposal));
     }
 
     private static Optional<BlockPosition> position(TransactionView view) {

@@ -2,11 +2,15 @@ package dev.rensa.wallet.node;
 
 import dev.rensa.protocol.api.BatchView;
 import dev.rensa.protocol.api.MempoolPage;
+import dev.rensa.protocol.api.Problem;
+import dev.rensa.protocol.api.joint.ProposalView;
+import dev.rensa.protocol.api.joint.ProposalsView;
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.TransactionId;
 import dev.rensa.protocol.receipt.ReceiptDocument;
 import dev.rensa.protocol.transaction.Transaction;
+import dev.rensa.protocol.verdict.RejectionReason;
 import dev.rensa.service.node.NodeRefusalException;
 import dev.rensa.service.node.RemoteAssets;
 import dev.rensa.service.node.RemoteNode;
@@ -67,6 +71,16 @@ public interface Node extends RemoteNode, RemoteAssets {
 
     /** The receipt of a final transaction. The node refuses if it has none. */
     ReceiptDocument receipt(TransactionId transaction) throws NodeRefusalException;
+
+    /** The open proposals of a joint account, unverified. Empty if the node has no queue, as in release 0.8. */
+    default Optional<ProposalsView> proposals(String address) {
+        return Optional.empty();
+    }
+
+    /** Adds a proposal or its signatures to the node's queue. A node without one refuses with {@code not-found}. */
+    default void share(ProposalView proposal) throws NodeRefusalException {
+        throw new NodeRefusalException(Problem.of(404, RejectionReason.NOT_FOUND.code(), "the node has no queue"));
+    }
 
     /** Identifies a canonical block. */
     record BlockPosition(long height, BlockHash hash) {}

@@ -3,6 +3,8 @@ package dev.rensa.wallet.node;
 import dev.rensa.protocol.api.BatchView;
 import dev.rensa.protocol.api.FeesView;
 import dev.rensa.protocol.api.MempoolPage;
+import dev.rensa.protocol.api.joint.ProposalView;
+import dev.rensa.protocol.api.joint.ProposalsView;
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.crypto.TransactionId;
 import dev.rensa.protocol.receipt.ReceiptDocument;
@@ -132,5 +134,15 @@ public final class ProvenNode extends ProvenReads implements Node {
     @Override
     public ReceiptDocument receipt(TransactionId transaction) throws NodeRefusalException {
         return node.receipt(transaction);
+    }
+
+    @Override
+    public Optional<ProposalsView> proposals(String address) {
+        return node.proposals(address);
+    }
+
+    @Override
+    public void share(ProposalView proposal) throws NodeRefusalException {
+        node.share(proposal);
     }
 }

@@ -125,7 +125,22 @@ public enum WalletProblem implements ProblemCode {
     STANDSTILL(503),
     TOO_MANY_APPROVALS(503),
     TOO_MANY_LISTENERS(503),
-    TOO_MANY_OPEN_TRANSFERS(503);
+    TOO_MANY_OPEN_TRANSFERS(503),
+
+    // Joint accounts.
+    INVALID_SIGNER(400),
+    UNKNOWN_JOINT_ACCOUNT(404),
+    UNKNOWN_PROPOSAL(404),
+    NOT_A_MEMBER(409),
+    NOT_A_SIGNER(409),
+    NOT_REPEATABLE(409),
+    NOT_SIGNABLE(409),
+    PROPOSAL_ENDED(409),
+    PROPOSAL_LATE(409),
+    PROPOSAL_SHARED(409),
+    TOO_MANY_PROPOSALS(409),
+    UNKNOWN_SIGNERS(422),
+    WRONG_SIGNATURE(422);
 
     /** The codes of a policy that can refuse any payment, even an approved one, as the API description lists them. */
     public static final String LIMIT_CODES = "recipient-not-allowed, transfer-limit, day-limit";

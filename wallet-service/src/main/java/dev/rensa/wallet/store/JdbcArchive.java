@@ -84,6 +84,9 @@ public final class JdbcArchive implements Archive {
     static final List<String> BOOKS =
             List.of("book_progress", "book_block", "book", "book_entry", "book_asset", "gone_entry");
 
+    /** They precede the payments too. Nodes keep no proposal for long, and the names of signers are nowhere else. */
+    static final List<String> JOINT = List.of("joint_account", "joint_proposal", "joint_request", "joint_event");
+
     /** A backup ends with one of these tables, depending on its release. */
     private static final Set<String> ENDS = Set.of(
             "webhook_delivery",
@@ -172,7 +175,8 @@ public final class JdbcArchive implements Archive {
                         : "SELECT name FROM sqlite_schema WHERE type = 'table'",
                 row -> row.getString(1));
         List<String> ofEveryRelease = TABLES.subList(0, TABLES.indexOf(LAST_OF_0_7) + 1);
-        return Stream.concat(TABLES.stream(), BOOKS.stream())
+        return Stream.of(TABLES, BOOKS, JOINT)
+                .flatMap(List::stream)
                 .filter(table -> present.contains(table) || ofEveryRelease.contains(table))
                 .toList();
     }
@@ -267,6 +271,9 @@ public final class JdbcArchive implements Archive {
         for (String table : BOOKS) {
             sql.update("DELETE FROM " + table);
         }
+        for (String table : JOINT) {
+            sql.update("DELETE FROM " + table);
+        }
         sql.update("DELETE FROM nonce_search");
         for (String table : PAYMENTS.reversed()) {
             sql.update("DELETE FROM " + table);
@@ -336,7 +343,7 @@ public final class JdbcArchive implements Archive {
             boolean isNext = tables < TABLES.size() && name.equals(TABLES.get(tables));
             boolean isOld = OldTables.RENAMED.contains(name);
             table = isOld ? "old_" + name : name;
-            boolean fits = (isNext || isOld || PAYMENTS.contains(name) || BOOKS.contains(name))
+            boolean fits = (isNext || isOld || PAYMENTS.contains(name) || BOOKS.contains(name) || JOINT.contains(name))
                     && known(table).containsAll(named);
             if (!fits && !OldTables.DROPPED.contains(name)) {
                 throw unfitting();

@@ -5,6 +5,7 @@ import dev.rensa.service.database.Sql;
 import dev.rensa.wallet.books.EntryEvents;
 import dev.rensa.wallet.books.HoldSteps;
 import dev.rensa.wallet.entry.Entry;
+import dev.rensa.wallet.joint.ProposalEvents;
 import dev.rensa.wallet.key.WalletId;
 import dev.rensa.wallet.listing.EntryOrigins;
 import dev.rensa.wallet.store.record.EventLog;
@@ -26,7 +27,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Reads events by their numbers: the steps of payments, the entries of the books, and the divergences from the ledger. */
+/** Reads events by their numbers: the steps of payments and proposals, the entries of the books, and the divergences from the ledger. */
 @Singleton
 public final class JdbcTransferFeed implements TransferFeed {
     /** The log is read in parts until a page is full. The first part is as long as the page, and later ones grow to this. */
@@ -64,7 +65,9 @@ public final class JdbcTransferFeed implements TransferFeed {
         return database.inSnapshot(sql -> {
             List<Notice> found = payments(sql, sequence - 1, sequence, null, _ -> true, 1);
             return found.isEmpty()
-                    ? sql.number("SELECT at FROM divergence WHERE seq = ?", sequence) + EntryEvents.stamp(sql, sequence)
+                    ? sql.number("SELECT at FROM divergence WHERE seq = ?", sequence)
+                            + EntryEvents.stamp(sql, sequence)
+                            + ProposalEvents.stamp(sql, sequence)
                     : found.getFirst().atMillis();
         });
     }
@@ -79,6 +82,7 @@ public final class JdbcTransferFeed implements TransferFeed {
             List<Notice> notices = Stream.of(
                             payments(sql, sequence, upTo, filter.wallet(), entry -> wants(filter, entry), limit),
                             withOrigins(EntryEvents.between(sql, sequence, upTo, filter, limit)),
+                            ProposalEvents.between(sql, sequence, upTo, filter, limit),
                             divergences(sequence, upTo, filter, limit))
                     .<Notice>flatMap(List::stream)
                     .sorted(Comparator.comparingLong(Notice::sequence))

@@ -3,7 +3,7 @@ package dev.rensa.wallet.transfer;
 import org.jspecify.annotations.Nullable;
 
 /** An immutable event for streams and webhooks. */
-public sealed interface Notice permits TransferNotice, ReceivedNotice, DivergenceNotice, EntryNotice {
+public sealed interface Notice permits TransferNotice, ReceivedNotice, DivergenceNotice, EntryNotice, ProposalNotice {
 
     /** The sequence number, from 1. */
     long sequence();

@@ -40,7 +40,13 @@ public enum NoticeType {
     /** A balance has changed in a final block, or by an expiry. */
     ENTRY_FINAL,
     /** The ledger has lost an entry that was announced. */
-    ENTRY_REVERSED;
+    ENTRY_REVERSED,
+    PROPOSAL_PROPOSED,
+    PROPOSAL_SIGNED,
+    PROPOSAL_DECLINED,
+    PROPOSAL_ENDED,
+    /** The ledger has lost the transaction that had ended a proposal. */
+    PROPOSAL_REOPENED;
 
     private static final String ASSET = "ASSET_";
     private static final String TRANSFER = "TRANSFER_";

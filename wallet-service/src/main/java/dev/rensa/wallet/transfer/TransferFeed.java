@@ -33,6 +33,10 @@ public interface TransferFeed {
         public boolean wantsEntries() {
             return types.contains(NoticeType.ENTRY_FINAL) || types.contains(NoticeType.ENTRY_REVERSED);
         }
+
+        public boolean wantsProposals() {
+            return types.stream().anyMatch(type -> type.subject().equals("proposal"));
+        }
     }
 
     /**
@@ -45,7 +49,7 @@ public interface TransferFeed {
     /** The sequence number of the last event; 0 before the first event. */
     long last();
 
-    /** The number of the last event up to a number that announces no entry; 0 if there is none. */
+    /** The number of the last event up to a number that announces neither an entry nor a proposal; 0 if there is none. */
     long lastBesideEntries(long sequence);
 
     /** The epoch of the log. It changes when a backup is restored, because sequence numbers are then reused. */

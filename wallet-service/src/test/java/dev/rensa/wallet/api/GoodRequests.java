@@ -3,12 +3,20 @@ package dev.rensa.wallet.api;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.rensa.protocol.address.Address;
+import dev.rensa.protocol.crypto.PrivateKey;
 import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.protocol.joint.Ecdsa;
+import dev.rensa.protocol.money.Amount;
+import dev.rensa.protocol.transaction.JointDraft;
+import dev.rensa.protocol.transaction.JointProposal;
+import dev.rensa.protocol.transaction.TransferBody;
 import dev.rensa.wallet.fixture.FakeChain;
+import dev.rensa.wallet.fixture.JointMember;
 import dev.rensa.wallet.fixture.OpenApiRequests.Request;
 import dev.rensa.wallet.fixture.Rounds;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -75,6 +83,7 @@ final class GoodRequests {
         assets();
         holds();
         sales();
+        jointAccounts();
         approvals();
         others();
         vault();
@@ -243,6 +252,63 @@ final class GoodRequests {
                 + new Address("rns", PublicKey.fromHex("22".repeat(32))) + "\"}";
         String recovery = good("POST /assets/{asset}/recoveries", Map.of("asset", "FUZZ"), accounts);
         good("GET /assets/{asset}/recoveries/{recoveryId}", Map.of("asset", "FUZZ", "recoveryId", recovery), null);
+    }
+
+    private void jointAccounts() throws IOException, InterruptedException {
+        Map<String, String> path = new HashMap<>(Map.of("id", good("POST /wallets", Map.of(), "{\"label\":\"bank\"}")));
+        String own = answer(request("GET /wallets/{id}/signer", path, null), null)
+                .path("line")
+                .asText();
+        PrivateKey other = JointMember.key(1);
+        String signers = "{\"name\":\"treasury\",\"required\":%d,\"signers\":[%s\"cafe=" + Ecdsa.keyOf(other) + "\"]}";
+        String accounts = "/wallets/{id}/joint-accounts";
+        String proposal = "/wallets/{id}/proposals/{digest}";
+        for (String policy : List.of(
+                signers.formatted(1, ""),
+                signers.formatted(2, "\"" + own + "\",\"hotel=" + Ecdsa.keyOf(JointMember.key(2)) + "\","))) {
+            if (path.containsKey("address")) {
+                good("POST " + proposal + "/discard", path, null);
+                good("DELETE " + accounts + "/{address}", path, null);
+            }
+            path.put(
+                    "address",
+                    answer(request("POST " + accounts, path, policy), null)
+                            .path("address")
+                            .asText());
+            chain.fund(Address.parse(path.get("address"), "rns").key(), 1_000_000);
+            Request propose = request("POST " + accounts + "/{address}/proposals", path, PAYMENT);
+            path.put("digest", answer(propose, null).path("digest").asText());
+        }
+        ids.addAll(List.of(path.get("address"), path.get("digest")));
+        good("PATCH " + accounts + "/{address}", path, "{\"name\":\"reserve\"}");
+        good("GET " + accounts + "/{address}", path, null);
+        good("GET /joint-accounts", Map.of(), null);
+        good("GET /proposals", Map.of(), null);
+        good("GET " + proposal + "/digest.bin", path, null);
+        good("POST " + proposal + "/sign", path, null);
+        good("POST " + proposal + "/decline", path, null);
+        JointDraft draft = chain.queue().all().getFirst().draft();
+        JointDraft rival = JointDraft.of(
+                TransferBody.of(draft.blank().networkId(), draft.sender(), 0, draft.sender(), Amount.ofMon(1))
+                        .withFee(draft.blank().fee()),
+                draft.policy());
+        byte[] signature =
+                Ecdsa.sign(other, draft.digest(chain.network()).toBytes()).toBytes();
+        good(
+                "POST " + proposal + "/signatures",
+                path,
+                "{\"file\":\"" + Base64.getEncoder().encodeToString(signature) + "\"}");
+        chain.mineExactly(List.of(JointProposal.unsigned(rival)
+                .signedBy(other, chain.network())
+                .signedBy(JointMember.key(2), chain.network())
+                .toTransaction()
+                .orElseThrow()));
+        Rounds.await()
+                .until(() -> answer(request("GET " + proposal, path, null), null)
+                        .path("state")
+                        .asText()
+                        .equals("lost"));
+        good("POST " + proposal + "/repeat", path, null);
     }
 
     private void approvals() throws IOException, InterruptedException {

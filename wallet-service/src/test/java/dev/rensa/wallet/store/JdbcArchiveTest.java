@@ -30,6 +30,7 @@ class JdbcArchiveTest {
         List<String> known = new ArrayList<>(JdbcArchive.TABLES);
         known.addAll(JdbcArchive.PAYMENTS);
         known.addAll(JdbcArchive.BOOKS);
+        known.addAll(JdbcArchive.JOINT);
         OldTables.RENAMED.forEach(table -> known.add("old_" + table));
         known.addAll(JdbcArchive.LEFT_OUT);
         assertThat(known)

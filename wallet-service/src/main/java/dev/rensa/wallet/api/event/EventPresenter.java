@@ -11,6 +11,7 @@ import dev.rensa.wallet.transfer.DivergenceNotice;
 import dev.rensa.wallet.transfer.EntryNotice;
 import dev.rensa.wallet.transfer.Notice;
 import dev.rensa.wallet.transfer.Order;
+import dev.rensa.wallet.transfer.ProposalNotice;
 import dev.rensa.wallet.transfer.ReceivedNotice;
 import dev.rensa.wallet.transfer.RequestNote;
 import dev.rensa.wallet.transfer.TransferEvent;
@@ -38,6 +39,7 @@ public final class EventPresenter {
             case EntryNotice it ->
                 new EventViews.EntryEventView(
                         it.sequence(), it.type().code(), it.network().toHex(), entries.of(it));
+            case ProposalNotice proposal -> step(proposal);
             case DivergenceNotice divergence -> EventViews.DivergenceView.of(divergence);
         };
     }
@@ -110,5 +112,21 @@ public final class EventPresenter {
                 note.reference(),
                 note.metadataIfAny(),
                 note.traceId());
+    }
+
+    private EventViews.ProposalEventView step(ProposalNotice notice) {
+        ProposalNotice.Step step = notice.step();
+        return new EventViews.ProposalEventView(
+                notice.sequence(),
+                step.type().code(),
+                step.digest().toHex(),
+                step.wallet().value(),
+                step.network().toHex(),
+                presenter.address(step.account()),
+                step.nonce(),
+                step.state(),
+                step.signer() == null ? null : step.signer().toHex(),
+                step.endedBy() == null ? null : step.endedBy().toHex(),
+                step.atMillis());
     }
 }

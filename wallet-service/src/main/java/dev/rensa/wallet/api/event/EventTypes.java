@@ -23,7 +23,7 @@ final class EventTypes {
             if (named.isEmpty()) {
                 throw ProblemException.malformed(
                         "`types` must contain only `transfer`, `received`, `asset-transfer`, `asset-received`, "
-                                + "`entry`, `chain`, or these names: "
+                                + "`entry`, `proposal`, `chain`, or these names: "
                                 + String.join(
                                         ", ",
                                         Arrays.stream(NoticeType.values())

@@ -24,7 +24,8 @@ public final class EventViews {
     public record GapView() {}
 
     /** An event of any kind. {@code type} names the kind and the new state. */
-    public sealed interface WalletEvent permits TransferStepView, ReceivedStepView, EntryEventView, DivergenceView {
+    public sealed interface WalletEvent
+            permits TransferStepView, ReceivedStepView, EntryEventView, ProposalEventView, DivergenceView {
         String type();
 
         long atMillis();
@@ -107,6 +108,22 @@ public final class EventViews {
             return entry.atMillis();
         }
     }
+
+    /** A step of a proposal. {@code GET /wallets/{walletId}/proposals/{digest}} returns what it does. */
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    public record ProposalEventView(
+            @Schema(examples = "4714") long sequence,
+            @Schema(examples = "proposal.signed") String type,
+            String digest,
+            String walletId,
+            String network,
+            String address,
+            long nonce,
+            String state,
+            @Nullable String signer,
+            @Nullable String transactionId,
+            long atMillis)
+            implements WalletEvent {}
 
     /** A disagreement between the chain and the wallet's database. */
     public record DivergenceView(

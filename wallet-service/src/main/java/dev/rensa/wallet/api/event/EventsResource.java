@@ -75,6 +75,7 @@ public class EventsResource {
                                                 EventViews.ReceivedStepView.class,
                                                 EventViews.EntryEventView.class,
                                                 EventViews.DivergenceView.class,
+                                                EventViews.ProposalEventView.class,
                                                 EventViews.GapView.class
                                             })))
     @APIResponse(responseCode = "404", description = "unknown-wallet or unknown-transfer")

@@ -8,6 +8,7 @@ import dev.rensa.wallet.problem.WalletProblem;
 import dev.rensa.wallet.transfer.DivergenceNotice;
 import dev.rensa.wallet.transfer.EntryNotice;
 import dev.rensa.wallet.transfer.Notice;
+import dev.rensa.wallet.transfer.ProposalNotice;
 import dev.rensa.wallet.transfer.ReceivedNotice;
 import dev.rensa.wallet.transfer.TransferFeed;
 import dev.rensa.wallet.transfer.TransferNotice;
@@ -115,11 +116,13 @@ public final class TransferStreams implements AutoCloseable {
     }
 
     /**
-     * A listener that wants no entries gets no position on an entry's event. A replica of the former release does not
+     * A listener that wants no entries or proposals gets no position on their events. A replica of the former release does not
      * know that event, and would answer with a gap.
      */
     private EventPosition resumable(EventPosition place, TransferFeed.Filter filter) {
-        long number = filter.wantsEntries() ? place.sequence() : feed.lastBesideEntries(place.sequence());
+        long number = filter.wantsEntries() || filter.wantsProposals()
+                ? place.sequence()
+                : feed.lastBesideEntries(place.sequence());
         if (number == place.sequence()) {
             return place;
         }
@@ -191,6 +194,7 @@ public final class TransferStreams implements AutoCloseable {
                 case ReceivedNotice it ->
                     who.scope().permits(it.payment().wallet().value());
                 case EntryNotice it -> who.scope().permits(it.entry().wallet().value());
+                case ProposalNotice it -> who.scope().permits(it.step().wallet().value());
                 case DivergenceNotice _ -> !who.scope().isLimited();
             };
         }
