@@ -29,6 +29,11 @@ final class AccountQueue {
         return Math.max(0, bytes + moreBytes - ownRoomBytes) / (balanceMon + 1.0);
     }
 
+    /** The same without its own room, which any client of the node can give to an account. */
+    double bytesPerMon() {
+        return bytes / (balanceMon + 1.0);
+    }
+
     long balanceMon() {
         return balanceMon;
     }

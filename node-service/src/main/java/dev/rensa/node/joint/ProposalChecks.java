@@ -16,9 +16,6 @@ import java.util.Optional;
  */
 record ProposalChecks(ChainView chain) {
 
-    /** How many nonces of an account may have open proposals. */
-    static final int OPEN_NONCES = 32;
-
     Optional<Rejection> check(JointProposal proposal) {
         JointDraft draft = proposal.draft();
         if (chain.isImporting()) {
@@ -46,10 +43,10 @@ record ProposalChecks(ChainView chain) {
                     RejectionReason.NONCE_TOO_LOW,
                     "nonce " + draft.nonce() + " is spent; the account's next nonce is " + next);
         }
-        if (draft.nonce() - next >= OPEN_NONCES) {
+        if (draft.nonce() - next >= JointProposal.OPEN_NONCES) {
             return reject(
                     RejectionReason.NONCE_TOO_FAR_AHEAD,
-                    "proposals may have the next " + OPEN_NONCES + " nonces, from " + next
+                    "proposals may have the next " + JointProposal.OPEN_NONCES + " nonces, from " + next
                             + " on. Carry out or cancel earlier ones");
         }
         return PolicyRules.check(draft.blank(), chain);

@@ -22,7 +22,7 @@ final class Queued {
 
     /** A flood from accounts with few coins does not delay the others. The order changes with the balances. */
     static final Comparator<Queued> BY_URGENCY =
-            Comparator.<Queued>comparingDouble(it -> it.account.load(0)).thenComparingLong(it -> it.sequence);
+            Comparator.<Queued>comparingDouble(it -> it.account.bytesPerMon()).thenComparingLong(it -> it.sequence);
 
     final Hash digest;
     final AccountQueue account;

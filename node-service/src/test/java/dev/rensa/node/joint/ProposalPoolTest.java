@@ -85,7 +85,7 @@ class ProposalPoolTest {
             nonce++;
         }
 
-        assertThat(nonce).isBetween(2 * ProposalChecks.OPEN_NONCES, 100);
+        assertThat(nonce).isBetween(2 * JointProposal.OPEN_NONCES, 100);
         assertThat(add(TREASURY, nonce, 0)).contains(RejectionReason.SENDER_LIMIT);
         assertThat(add(TREASURY, nonce, 1)).isEmpty();
     }

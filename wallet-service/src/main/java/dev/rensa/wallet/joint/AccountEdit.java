@@ -3,6 +3,7 @@ package dev.rensa.wallet.joint;
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.crypto.Sha256;
 import dev.rensa.protocol.crypto.Signature;
+import dev.rensa.protocol.joint.JointPolicy;
 import dev.rensa.protocol.joint.PolicyRevision;
 import dev.rensa.protocol.joint.SignerKey;
 import dev.rensa.protocol.transaction.JointDraft;
@@ -39,7 +40,10 @@ import org.jspecify.annotations.Nullable;
 final class AccountEdit {
 
     /** One signer can bring in a proposal and a rival for each open nonce, and cannot displace those of others. */
-    private static final int MAX_OPEN_PER_SIGNER = 2 * AccountPosition.OPEN_NONCES;
+    private static final int MAX_OPEN_PER_SIGNER = 2 * JointProposal.OPEN_NONCES;
+
+    /** As many as the largest policy can bring in. A node that makes up signers cannot add more. */
+    private static final int MAX_OPEN = (JointPolicy.MAX_KEYS + 1) * MAX_OPEN_PER_SIGNER;
 
     private final JointAccountStore accounts;
     private final ProposalStore proposals;
@@ -69,8 +73,11 @@ final class AccountEdit {
         return steps;
     }
 
-    /** Whether the wallet stores a further proposal beside the open ones. A decline always has room. */
+    /** Whether the wallet stores a further proposal beside the open ones. A decline needs no signer's share. */
     static boolean hasRoom(JointProposal offered, List<StoredProposal> open, Network network) {
+        if (open.size() >= MAX_OPEN) {
+            return false;
+        }
         return offered.draft().equals(Drafts.declining(offered.draft(), network))
                 || offered.signersOf(offered.draft().policy().policy()).stream()
                         .anyMatch(key -> open.stream()

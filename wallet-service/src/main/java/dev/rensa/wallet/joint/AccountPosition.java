@@ -2,6 +2,7 @@ package dev.rensa.wallet.joint;
 
 import dev.rensa.protocol.joint.PolicyRevision;
 import dev.rensa.protocol.transaction.JointDraft;
+import dev.rensa.protocol.transaction.JointProposal;
 import dev.rensa.wallet.transfer.FollowedBlock;
 import java.util.Objects;
 
@@ -11,9 +12,6 @@ import java.util.Objects;
  * @param isProven whether blocks show both. Otherwise they are a node's word
  */
 public record AccountPosition(long nextNonce, PolicyRevision policy, boolean isProven) {
-
-    /** As many nonces as nodes keep proposals for. */
-    static final int OPEN_NONCES = 32;
 
     /** A node's word counts only for blocks that the wallet has not read. */
     static AccountPosition of(JointAccount account, ProposalStore proposals) {
@@ -41,6 +39,8 @@ public record AccountPosition(long nextNonce, PolicyRevision policy, boolean isP
 
     /** Whether nodes would keep a proposal of this draft. */
     boolean admits(JointDraft draft) {
-        return draft.policy().equals(policy) && draft.nonce() >= nextNonce && draft.nonce() - nextNonce < OPEN_NONCES;
+        return draft.policy().equals(policy)
+                && draft.nonce() >= nextNonce
+                && draft.nonce() - nextNonce < JointProposal.OPEN_NONCES;
     }
 }

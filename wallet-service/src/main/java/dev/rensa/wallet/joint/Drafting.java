@@ -8,6 +8,7 @@ import dev.rensa.protocol.money.Amount;
 import dev.rensa.protocol.transaction.AssetBody;
 import dev.rensa.protocol.transaction.AssetOperation;
 import dev.rensa.protocol.transaction.JointDraft;
+import dev.rensa.protocol.transaction.JointProposal;
 import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.protocol.transaction.TransferBody;
 import dev.rensa.protocol.verdict.RejectionReason;
@@ -57,10 +58,17 @@ final class Drafting {
                     WalletProblem.BUSY,
                     "the signers have just changed, and the wallet is reading that block: try again");
         }
+        if (hasUnreadTransactions(account, position)
+                && open.stream().noneMatch(it -> it.nonce() == claim.nextNonce() - 1)) {
+            // After a restore of the database, the unread transactions may include this very request.
+            throw new ProblemException(
+                    WalletProblem.BUSY, "the wallet is still reading the account's latest transactions: try again");
+        }
         long first = Math.max(position.nextNonce(), claim.nextNonce());
         NavigableMap<Long, JointDraft> taken = new TreeMap<>();
         open.stream()
                 .filter(each -> each.nonce() >= first && each.draft().policy().equals(position.policy()))
+                .filter(this::goesFirst)
                 .forEach(each -> taken.putIfAbsent(each.nonce(), each.draft()));
         long nonce = first;
         while (taken.containsKey(nonce)) {
@@ -74,6 +82,23 @@ final class Drafting {
         }
         check(draft, account, position);
         return draft;
+    }
+
+    private static boolean hasUnreadTransactions(JointAccount account, AccountPosition position) {
+        JointAccount.Claim claim = account.claim();
+        return claim.nextNonce() > (position.isProven() ? position.nextNonce() : 0)
+                && claim.height() > account.coverage().tip().height();
+    }
+
+    /**
+     * A change of the signers does not wait for what only the leaving signers want. Such a signer could otherwise take
+     * every nonce, and so prevent its own replacement.
+     */
+    private boolean goesFirst(StoredProposal open) {
+        return !(intent instanceof Intent.Change change)
+                || (!open.isDecline()
+                        && open.proposal().signersOf(open.draft().policy().policy()).stream()
+                                .anyMatch(change.next().keys()::contains));
     }
 
     private JointDraft encode(PublicKey sender, long nonce, PolicyRevision policy, Collection<JointDraft> others) {
@@ -135,7 +160,7 @@ final class Drafting {
         if (!position.admits(draft)) {
             throw new ProblemException(
                     WalletProblem.TOO_MANY_PROPOSALS,
-                    "the account's next " + AccountPosition.OPEN_NONCES
+                    "the account's next " + JointProposal.OPEN_NONCES
                             + " nonces have open proposals: sign or decline these first");
         }
         if (balance.isLessThan(blank.cost())) {

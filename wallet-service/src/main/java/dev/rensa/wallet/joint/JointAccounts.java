@@ -132,7 +132,7 @@ public final class JointAccounts {
         FollowedBlock tip = followed.followedUpTo(network.hash(), Long.MAX_VALUE)
                 .orElseThrow(() -> new ProblemException(
                         WalletProblem.BUSY, "the wallet has not read the ledger yet: try again later"));
-        NodeQueue queue = NodeQueue.read(nodes, wanted.key());
+        NodeQueue queue = NodeQueue.read(nodes, wanted.key(), null, 0);
         PolicyRevision policy = queue.policy(wanted.firstPolicy())
                 .orElseThrow(() -> new ProblemException(
                         WalletProblem.UNKNOWN_SIGNERS,

@@ -7,11 +7,15 @@ import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.genesis.Genesis;
 import dev.rensa.protocol.joint.JointPolicy;
 import dev.rensa.protocol.joint.PolicyRevision;
+import dev.rensa.protocol.state.ChangedPolicy;
+import dev.rensa.protocol.state.PolicyKey;
 import dev.rensa.protocol.transaction.JointProposal;
 import dev.rensa.service.node.NodeUnavailableException;
 import dev.rensa.wallet.node.Network;
 import dev.rensa.wallet.node.Node;
 import dev.rensa.wallet.node.Nodes;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -41,19 +45,23 @@ record NodeQueue(
     private static final Logger LOG = Logger.getLogger(NodeQueue.class);
 
     /**
-     * Asks the best node that has a queue. A failure here excludes no node from payments.
+     * Asks a node that has a queue. A failure here excludes no node from payments.
      *
+     * @param known the policy that the wallet has accepted for the unused account, if any
+     * @param turn how many of the best nodes are asked last
      * @throws NodeUnavailableException if no node answers
      */
-    static NodeQueue read(Nodes nodes, PublicKey account) {
+    static NodeQueue read(Nodes nodes, PublicKey account, @Nullable PolicyRevision known, int turn) {
         Network network = nodes.requireNetwork();
         String address = new Address(network.addressPrefix(), account).toString();
         Optional<Node> withoutQueue = Optional.empty();
-        for (Node node : nodes.usable()) {
+        List<Node> inTurn = new ArrayList<>(nodes.usable());
+        Collections.rotate(inTurn, -turn);
+        for (Node node : inTurn) {
             try {
                 Optional<ProposalsView> answer = node.proposals(address);
                 if (answer.isPresent()) {
-                    return of(answer.get(), account, network);
+                    return of(answer.get(), account, network).withProvenStart(node, account, known);
                 }
                 withoutQueue = withoutQueue.or(() -> Optional.of(node));
             } catch (NodeUnavailableException e) {
@@ -82,6 +90,17 @@ record NodeQueue(
                         && it.draft().blank().networkId() == Genesis.networkId(network.hash()))
                 .toList();
         return checked(new NodeQueue(view.height(), view.balance(), view.nextNonce(), policy, proposals));
+    }
+
+    /** Only the genesis can have changed the policy of an account without transactions. The node proves the genesis. */
+    private NodeQueue withProvenStart(Node node, PublicKey account, @Nullable PolicyRevision known) {
+        if (nextNonce == 0
+                && changedPolicy != null
+                && !changedPolicy.equals(known)
+                && !node.genesis().assetEntries().contains(new ChangedPolicy(new PolicyKey(account), changedPolicy))) {
+            throw new NodeUnavailableException("a node has made up the signers of a joint account");
+        }
+        return this;
     }
 
     private static NodeQueue checked(NodeQueue queue) {

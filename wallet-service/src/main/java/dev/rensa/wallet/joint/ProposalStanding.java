@@ -27,7 +27,7 @@ public record ProposalStanding(
     public enum Warning {
         /** The wallet cannot show what it does. */
         UNREADABLE,
-        /** A node says that its nonce is used. The wallet is looking for the transaction. */
+        /** A node says that its nonce is used, or a transaction that the ledger has lost is about to use it again. */
         NONCE_USED,
         /** Its policy is not the account's present one. */
         OTHER_SIGNERS,
@@ -41,8 +41,10 @@ public record ProposalStanding(
         WAITS,
         /** The account has too few coins for it and the earlier proposals. */
         LACKS_COINS,
-        /** An earlier proposal does the same, and is open or was carried out lately. */
-        REPEATS
+        /** A proposal with another nonce does the same, and is open or was carried out lately. */
+        REPEATS,
+        /** Its fee is higher than the network demands. */
+        HIGH_FEE
     }
 
     /** What a person can ask for. */

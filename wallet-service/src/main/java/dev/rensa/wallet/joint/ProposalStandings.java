@@ -8,6 +8,7 @@ import dev.rensa.protocol.joint.SignerKey;
 import dev.rensa.protocol.transaction.JointDraft;
 import dev.rensa.protocol.transaction.JointProposal;
 import dev.rensa.service.http.ProblemException;
+import dev.rensa.wallet.asset.OperationList;
 import dev.rensa.wallet.joint.ProposalStanding.Action;
 import dev.rensa.wallet.joint.ProposalStanding.Warning;
 import dev.rensa.wallet.key.WalletId;
@@ -108,7 +109,7 @@ public final class ProposalStandings {
         if (proposal.state() == ProposalState.OPEN) {
             warnings.addAll(warnings(proposal, context));
             actions.addAll(actions(proposal, decline, context.account().ownKey(), warnings));
-        } else if (definitions.isPresent() && mayRepeat(proposal)) {
+        } else if (definitions.isPresent() && mayRepeat(context.account(), proposal)) {
             actions.add(Action.REPEAT);
         }
         return new ProposalStanding(context.account(), proposal, decline, definitions.orElse(null), warnings, actions);
@@ -117,7 +118,8 @@ public final class ProposalStandings {
     private List<Warning> warnings(StoredProposal proposal, Context context) {
         JointAccount account = context.account();
         long next = context.position().nextNonce();
-        if (proposal.nonce() < Math.max(next, account.claim().nextNonce())) {
+        if (proposal.nonce() < Math.max(next, account.claim().nextNonce())
+                || proposal.yieldsToFormerWinner(context.open())) {
             return List.of(Warning.NONCE_USED);
         }
         if (!proposal.draft().policy().equals(context.position().policy())) {
@@ -145,9 +147,23 @@ public final class ProposalStandings {
                 lacksCoins(proposal, earlier, account.claim().balance()),
                 Warning.REPEATS,
                 !proposal.draft().blank().isCancellation()
-                        && proposals.hasTwin(proposal, 0, proposal.nonce() - 1, clock.millis() - LATELY.toMillis()));
+                        && recentTwins(account, proposal.draft()).stream()
+                                .anyMatch(twin -> twin.nonce() != proposal.nonce()),
+                Warning.HIGH_FEE,
+                OperationList.leastFee(
+                                Drafts.operations(proposal.draft()),
+                                nodes.requireNetwork().minimumFee())
+                        .isLessThan(proposal.draft().blank().fee()));
         return applies.keySet().stream()
                 .filter(it -> applies.getOrDefault(it, false))
+                .toList();
+    }
+
+    /** The proposals that do the same as a draft, and that are open or have lately ended with a possible payment. */
+    List<StoredProposal> recentTwins(JointAccount account, JointDraft draft) {
+        long sinceMillis = clock.millis() - LATELY.toMillis();
+        return proposals.twins(account, draft).stream()
+                .filter(twin -> twin.end() == null || twin.end().atMillis() >= sinceMillis)
                 .toList();
     }
 
@@ -186,20 +202,18 @@ public final class ProposalStandings {
         return actions;
     }
 
-    private boolean mayRepeat(StoredProposal ended) {
+    private boolean mayRepeat(JointAccount account, StoredProposal ended) {
         return (ended.state() == ProposalState.LOST || ended.state() == ProposalState.SIGNERS_CHANGED)
                 && !ended.draft().blank().isCancellation()
-                && !wasRepeated(ended);
+                && !wasRepeated(account, ended);
     }
 
     /** Whether the same is proposed again, or was carried out by the winner or since. */
-    boolean wasRepeated(StoredProposal ended) {
+    boolean wasRepeated(JointAccount account, StoredProposal ended) {
         // After a change of the signers, a new proposal can have a lower nonce than the one that it repeats.
-        long first = ended.state() == ProposalState.LOST ? ended.nonce() : ended.nonce() - AccountPosition.OPEN_NONCES;
-        return proposals.hasTwin(
-                ended,
-                first,
-                Long.MAX_VALUE,
-                Objects.requireNonNull(ended.end()).atMillis());
+        return proposals.twins(account, ended.draft()).stream()
+                .anyMatch(twin -> twin.nonce() >= ended.nonce()
+                        || twin.draft().policy().number()
+                                > ended.draft().policy().number());
     }
 }

@@ -4,6 +4,7 @@ import dev.rensa.protocol.codec.ByteReader;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.Hash;
 import dev.rensa.protocol.crypto.TransactionId;
+import dev.rensa.protocol.transaction.JointDraft;
 import dev.rensa.protocol.transaction.JointProposal;
 import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.service.database.Database;
@@ -24,6 +25,9 @@ public final class ProposalStore {
 
     /** An account keeps so many proposals that were neither carried out nor requested here with a key. */
     private static final int MAX_UNPAID = 1_000;
+
+    /** Those of all open nonces, and as many that were carried out. */
+    private static final int MAX_TWINS = 2 * JointProposal.OPEN_NONCES;
 
     private static final String COLUMNS = "joint_id, digest, place, nonce, revision, declines, terms, proposal, state,"
             + " seen_at, reopenings, mined, ended_at, ended_by, height, block, refusal_code, refusal";
@@ -93,16 +97,22 @@ public final class ProposalStore {
                 below);
     }
 
-    /** Whether a proposal with a nonce in a range does the same, and is open or was carried out since a time. */
-    boolean hasTwin(StoredProposal proposal, long fromNonce, long toNonce, long sinceMillis) {
+    /** The latest proposals that do the same as a draft, and that are open or may have been carried out. */
+    List<StoredProposal> twins(JointAccount account, JointDraft draft) {
+        return database.query(
+                OF_ACCOUNT + "terms = ? AND state IN ('open', 'carried-out', 'unknown') ORDER BY nonce DESC LIMIT ?",
+                ProposalStore::read,
+                account.id(),
+                Drafts.terms(draft),
+                MAX_TWINS);
+    }
+
+    /** Whether this wallet has made a proposal for a request with a key. */
+    boolean wasRequested(StoredProposal proposal) {
         return database.number(
-                        "SELECT 1 FROM joint_proposal WHERE joint_id = ? AND nonce BETWEEN ? AND ? AND terms = ? AND"
-                                + " (state = 'open' OR (state IN ('carried-out', 'unknown') AND ended_at >= ?)) LIMIT 1",
+                        "SELECT 1 FROM joint_request WHERE joint_id = ? AND digest = ? LIMIT 1",
                         proposal.joint(),
-                        fromNonce,
-                        toNonce,
-                        Drafts.terms(proposal.draft()),
-                        sinceMillis)
+                        proposal.digest())
                 == 1;
     }
 

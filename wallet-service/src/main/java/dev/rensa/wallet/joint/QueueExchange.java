@@ -16,8 +16,10 @@ import dev.rensa.wallet.node.Nodes;
 import jakarta.inject.Singleton;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import org.jboss.logging.Logger;
 
@@ -53,6 +55,9 @@ public final class QueueExchange {
     private final Nodes nodes;
     private final Task task;
 
+    /** The nodes are asked in turn, so one that lies or hides proposals delays them only until the next question. */
+    private final Map<String, Integer> turns = new ConcurrentHashMap<>();
+
     public QueueExchange(
             JointAccountStore accounts, ProposalStore proposals, AccountEditor editor, Nodes nodes, Progress progress) {
         this.accounts = accounts;
@@ -85,7 +90,11 @@ public final class QueueExchange {
 
     /** Stores what a node has and the wallet lacks. */
     NodeQueue pull(JointAccount known) {
-        NodeQueue queue = NodeQueue.read(nodes, known.key());
+        NodeQueue queue = NodeQueue.read(
+                nodes,
+                known.key(),
+                known.claim().nextNonce() == 0 ? known.claim().policy() : null,
+                nextTurn(known));
         JointAccount.Claim claim = queue.claimAbout(known);
         if (!claim.equals(known.claim())) {
             accounts.save(known, claim);
@@ -94,6 +103,10 @@ public final class QueueExchange {
             accounts.find(known.id()).ifPresent(account -> store(account, queue));
         }
         return queue;
+    }
+
+    private int nextTurn(JointAccount account) {
+        return turns.merge(account.id(), 1, Integer::sum) - 1;
     }
 
     private void store(JointAccount account, NodeQueue queue) {
@@ -134,7 +147,7 @@ public final class QueueExchange {
         AccountPosition position = AccountPosition.of(account, proposals);
         List<StoredProposal> open = proposals.open(account);
         List<StoredProposal> live = open.stream()
-                .filter(each -> position.admits(each.draft()) && !each.isLocal() && !yieldsToFormerWinner(each, open))
+                .filter(each -> position.admits(each.draft()) && !each.isLocal() && !each.yieldsToFormerWinner(open))
                 // A proposal that nodes keep refusing must not take the turn of others.
                 .sorted(Comparator.comparing(each -> each.refusal() != null))
                 .toList();
@@ -150,13 +163,6 @@ public final class QueueExchange {
             }
             proposals.note(each, due.contains(each) ? submit(each) : refusal);
         }
-    }
-
-    /** After a restore of the ledger, a former loser may have been proposed again. It must not be paid twice. */
-    private static boolean yieldsToFormerWinner(StoredProposal proposal, List<StoredProposal> open) {
-        return proposal.mined() == null
-                && !proposal.isDecline()
-                && open.stream().anyMatch(other -> other.nonce() == proposal.nonce() && other.mined() != null);
     }
 
     /** The complete proposals of the next nonce. Once enough signers have declined, only their cancellation is due. */

@@ -10,6 +10,7 @@ import dev.rensa.protocol.transaction.JointProposal;
 import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.wallet.transfer.FollowedBlock;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -77,6 +78,13 @@ public record StoredProposal(
 
     public boolean isSignedBy(SignerKey key) {
         return proposal.signatures().containsKey(key);
+    }
+
+    /** After a restore of the ledger, a former loser may have been proposed again. It must not be paid twice. */
+    boolean yieldsToFormerWinner(List<StoredProposal> open) {
+        return mined == null
+                && !isDecline
+                && open.stream().anyMatch(other -> other.nonce() == nonce() && other.mined != null);
     }
 
     /** Its position in lists, which sorts by {@link #seenAtMillis}. */

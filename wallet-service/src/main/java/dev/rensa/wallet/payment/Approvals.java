@@ -135,6 +135,15 @@ public final class Approvals {
         return refuse(requested, actor, "transfer-withdrawn");
     }
 
+    /** Refuses an approved request in its requester's name, unless it has become a transfer. */
+    public void endUnpaid(Approval approval) {
+        var _ = audit.apply(
+                approval.requestedBy(),
+                "transfer-withdrawn",
+                describe(approval),
+                () -> store.refuse(approval.id(), approval.requestedBy(), clock.millis()));
+    }
+
     private void requirePayable(Approval approval, boolean unpaid) {
         CurrentNetwork.require(nodes, "this approval", BlockHash.fromHex(approval.network()));
         // This comes first, because the advice for an expired request would pay a restored one twice.

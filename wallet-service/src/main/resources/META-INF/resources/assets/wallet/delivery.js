@@ -97,8 +97,8 @@ export function deliveryOf(parts, place, { send, describe, done, payerOf }) {
     const request = { ...content, name: key };
     try {
       const kept = await load();
-      if (kept && kept.name !== shown?.name) {
-        // The person must see another tab's request first, because it may be the same payment.
+      if (kept && (kept.name !== shown?.name || payerOf(kept) !== payerOf(request))) {
+        // The person must see another tab's request first, because it may be the same payment. A key belongs to its payer.
         shown = kept;
         showUnfinished();
         return;

@@ -1,6 +1,7 @@
 package dev.rensa.wallet.joint;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rensa.protocol.api.joint.ProposalView;
 import dev.rensa.protocol.api.joint.ProposalsView;
@@ -75,6 +76,31 @@ class LyingQueueTest extends Consortium {
         chain.queue().setLie(view -> view);
         bank.look();
         assertThat(bank.standing(rent).warnings()).isEmpty();
+    }
+
+    @Test
+    void shouldBelieveNoOtherSignersOfAnUnusedAccount() {
+        var changed = ProposalsView.ChangedPolicyView.of(new PolicyRevision(1, STRANGERS));
+        chain.queue().setLie(view -> new ProposalsView(view.height(), view.balance(), 0, changed, List.of()));
+
+        assertThatThrownBy(bank::look).hasMessageContaining("proposals has failed");
+
+        assertThat(bank.position().policy()).isEqualTo(PolicyRevision.first(policy));
+    }
+
+    @Test
+    void shouldWarnOfAFeeThatEmptiesTheAccount() throws IOException {
+        JointMember inn = member("inn");
+        JointPolicy mixed = JointPolicy.of(2, List.of(inn.key(), Ecdsa.keyOf(STRANGER)));
+        inn.add(mixed.account(), mixed);
+        JointDraft draft = JointDraft.of(
+                AssetBody.of(networkId(), mixed.account(), 0, List.of()).withFee(Amount.ofCoins(99)),
+                PolicyRevision.first(mixed));
+        chain.queue().put(byStranger(draft));
+
+        inn.look();
+
+        assertThat(inn.standing(draft.digest(chain.network())).warnings()).contains(Warning.HIGH_FEE);
     }
 
     @Test

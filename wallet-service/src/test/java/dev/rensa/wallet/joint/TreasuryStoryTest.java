@@ -9,6 +9,7 @@ import dev.rensa.protocol.joint.Ecdsa;
 import dev.rensa.protocol.joint.JointPolicy;
 import dev.rensa.protocol.joint.PolicyRevision;
 import dev.rensa.protocol.money.Amount;
+import dev.rensa.protocol.transaction.JointProposal;
 import dev.rensa.wallet.fixture.JointMember;
 import dev.rensa.wallet.fixture.WalletBench;
 import dev.rensa.wallet.joint.ProposalStanding.Action;
@@ -277,6 +278,50 @@ class TreasuryStoryTest extends Consortium {
 
         assertThat(restored.propose(pay(Money.COINS, 20), "rent-1")).isEqualTo(rent);
         assertThat(restored.events(rent)).containsExactly("proposed", "signed", "ended carried-out");
+    }
+
+    @ParameterizedTest
+    @EnumSource(Money.class)
+    void shouldNotProposeAgainWhatARestoreHasForgotten(Money money) throws IOException {
+        byte[] backup = bank.bench().backup("correct horse battery staple");
+        Hash rent = bank.propose(pay(money, 20), "rent-1");
+        cafe.look();
+        cafe.sign(rent);
+        mine(bank);
+
+        Path folder = Files.createDirectories(directory.resolve("restored"));
+        WalletBench empty = new WalletBench(database(folder), folder, chain, List.of(node));
+        empty.restore(backup, "correct horse battery staple");
+        JointMember restored = member(empty);
+
+        assertRefused("busy", () -> restored.propose(pay(money, 20), "rent-1"));
+        mine(restored);
+        assertRefused("proposal-exists", () -> restored.propose(pay(money, 20), "rent-1"));
+    }
+
+    @Test
+    void shouldReplaceASignerWhoTakesEveryNonce() {
+        for (int junk = 0; junk < JointProposal.OPEN_NONCES; junk++) {
+            bank.propose(pay(Money.COINS, 1));
+        }
+        JointPolicy next = JointPolicy.of(2, List.of(cafe.key(), hotel.key()));
+
+        Hash change = cafe.propose(new Intent.Change(next, Map.of(), 0));
+        hotel.look();
+        hotel.sign(change);
+        mine(cafe);
+
+        assertThat(cafe.position().policy().policy()).isEqualTo(next);
+    }
+
+    @Test
+    void shouldWarnOfACopyThatTakesAnEarlierNonce() {
+        Hash copy = bank.propose(pay(Money.COINS, 30));
+
+        cafe.propose(pay(Money.COINS, 30));
+        hotel.look();
+
+        assertThat(hotel.standing(copy).warnings()).containsExactly(Warning.REPEATS);
     }
 
     @Test

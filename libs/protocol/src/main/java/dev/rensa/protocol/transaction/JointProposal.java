@@ -25,6 +25,9 @@ import java.util.Optional;
  */
 public record JointProposal(JointDraft draft, Map<SignerKey, Signature> signatures) {
 
+    /** P-32: how many of an account's next nonces may have proposals in the nodes' queue. */
+    public static final int OPEN_NONCES = 32;
+
     /** Bytes of the largest proposal, at most. */
     public static final int MAX_BYTES = JointDraft.MAX_BYTES + 1 + 2 * JointPolicy.MAX_KEYS * (1 + Signature.LENGTH);
 

@@ -13,6 +13,7 @@ import dev.rensa.wallet.api.load.Admitted;
 import dev.rensa.wallet.api.load.Watched;
 import dev.rensa.wallet.api.payment.PaymentViews.ClosedKeyView;
 import dev.rensa.wallet.key.Wallet;
+import dev.rensa.wallet.key.WalletNumberStore;
 import dev.rensa.wallet.node.AccountViews;
 import dev.rensa.wallet.node.Nodes;
 import dev.rensa.wallet.payment.PayoutSubmitter;
@@ -64,6 +65,7 @@ public class ClosedKeyResource {
     private final PaidRequests paid;
     private final AccountViews accounts;
     private final KeyRecords records;
+    private final WalletNumberStore numbers;
 
     ClosedKeyResource(
             WalletLookup lookup,
@@ -72,7 +74,8 @@ public class ClosedKeyResource {
             RecoveryPhase phase,
             PaidRequests paid,
             AccountViews accounts,
-            KeyRecords records) {
+            KeyRecords records,
+            WalletNumberStore numbers) {
         this.lookup = lookup;
         this.nodes = nodes;
         this.refusals = refusals;
@@ -80,6 +83,7 @@ public class ClosedKeyResource {
         this.paid = paid;
         this.accounts = accounts;
         this.records = records;
+        this.numbers = numbers;
     }
 
     @POST
@@ -105,6 +109,11 @@ public class ClosedKeyResource {
 
     private ClosedKeyView close(BlockHash network, Wallet wallet, String key) {
         phase.require(phase::knowsAllTransactions);
+        if (numbers.load().accountsAfter() != null) {
+            throw new ProblemException(
+                    WalletProblem.BUSY,
+                    "the wallet still searches for accounts that a loss of data has taken: repeat this");
+        }
         if (!wallet.watchOnly() && isInLedger(network, wallet, key)) {
             throw new ProblemException(
                     WalletProblem.IDEMPOTENCY_KEY_PAID,
@@ -116,6 +125,7 @@ public class ClosedKeyResource {
             throw new ProblemException(
                     WalletProblem.BUSY, "a request with this key is being decided just now: repeat this");
         }
+        records.endExpiredApproval(network, wallet, key);
         Optional<ClosedKeyView> accepted = records.find(network, wallet, key);
         // A failover may have lost a commit meanwhile.
         phase.requireNow(accepted.isPresent() || phase.knowsAllTransactions());

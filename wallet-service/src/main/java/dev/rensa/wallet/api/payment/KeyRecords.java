@@ -41,6 +41,14 @@ final class KeyRecords {
         this.payoutViews = payoutViews;
     }
 
+    /** An approver may have passed the check of the age just in time, and not have committed yet. */
+    void endExpiredApproval(BlockHash network, Wallet wallet, String key) {
+        approvals
+                .findByIdempotencyKey(network.toHex(), wallet.id().value(), key)
+                .filter(approval -> approval.state().equals(Approval.APPROVED) && !decisions.isOpen(approval))
+                .ifPresent(decisions::endUnpaid);
+    }
+
     /** An approval that has ended unpaid is no record, because the database may have lost its consent and its payment. */
     Optional<ClosedKeyView> find(BlockHash network, Wallet wallet, String key) {
         // The approval is read first, because it can become a transfer meanwhile.
