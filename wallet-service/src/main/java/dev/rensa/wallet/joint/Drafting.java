@@ -58,12 +58,6 @@ final class Drafting {
                     WalletProblem.BUSY,
                     "the signers have just changed, and the wallet is reading that block: try again");
         }
-        if (hasUnreadTransactions(account, position)
-                && open.stream().noneMatch(it -> it.nonce() == claim.nextNonce() - 1)) {
-            // After a restore of the database, the unread transactions may include this very request.
-            throw new ProblemException(
-                    WalletProblem.BUSY, "the wallet is still reading the account's latest transactions: try again");
-        }
         long first = Math.max(position.nextNonce(), claim.nextNonce());
         NavigableMap<Long, JointDraft> taken = new TreeMap<>();
         open.stream()
@@ -82,12 +76,6 @@ final class Drafting {
         }
         check(draft, account, position);
         return draft;
-    }
-
-    private static boolean hasUnreadTransactions(JointAccount account, AccountPosition position) {
-        JointAccount.Claim claim = account.claim();
-        return claim.nextNonce() > (position.isProven() ? position.nextNonce() : 0)
-                && claim.height() > account.coverage().tip().height();
     }
 
     /**

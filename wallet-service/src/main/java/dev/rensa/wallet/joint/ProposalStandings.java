@@ -160,7 +160,7 @@ public final class ProposalStandings {
     }
 
     /** The proposals that do the same as a draft, and that are open or have lately ended with a possible payment. */
-    List<StoredProposal> recentTwins(JointAccount account, JointDraft draft) {
+    private List<StoredProposal> recentTwins(JointAccount account, JointDraft draft) {
         long sinceMillis = clock.millis() - LATELY.toMillis();
         return proposals.twins(account, draft).stream()
                 .filter(twin -> twin.end() == null || twin.end().atMillis() >= sinceMillis)

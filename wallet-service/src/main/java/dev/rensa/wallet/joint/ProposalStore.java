@@ -107,15 +107,6 @@ public final class ProposalStore {
                 MAX_TWINS);
     }
 
-    /** Whether this wallet has made a proposal for a request with a key. */
-    boolean wasRequested(StoredProposal proposal) {
-        return database.number(
-                        "SELECT 1 FROM joint_request WHERE joint_id = ? AND digest = ? LIMIT 1",
-                        proposal.joint(),
-                        proposal.digest())
-                == 1;
-    }
-
     /** The proposals that a decline concerns. */
     List<StoredProposal> declinedBy(StoredProposal decline) {
         return database.query(

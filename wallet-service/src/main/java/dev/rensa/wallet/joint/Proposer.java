@@ -127,9 +127,6 @@ public final class Proposer {
     private Hash store(AccountEdit edit, Drafting drafting, Intent intent, Request request) {
         JointAccount account = edit.account();
         JointDraft draft = drafting.draft(account, AccountPosition.of(account, proposals), proposals.open(account));
-        if (request.key() != null) {
-            requireNotLost(account, draft);
-        }
         JointProposal proposal = JointProposal.unsigned(draft);
         if (draft.keys().contains(account.ownKey())) {
             try (PrivateKey key = wallets.signerKey(account.wallet())) {
@@ -149,19 +146,6 @@ public final class Proposer {
                 accounts.describe(account) + ", proposal " + digest.toHex()
                         + (proposal.signatures().isEmpty() ? "" : ", signed by " + account.ownKey()));
         return digest;
-    }
-
-    /** A restore of the database forgets keys, but the queue and the ledger still show what this member has signed. */
-    private void requireNotLost(JointAccount account, JointDraft draft) {
-        for (StoredProposal twin : standings.recentTwins(account, draft)) {
-            if (twin.isSignedBy(account.ownKey()) && !proposals.wasRequested(twin)) {
-                throw new ProblemException(
-                        WalletProblem.PROPOSAL_EXISTS,
-                        "this wallet has already signed the proposal "
-                                + twin.digest().toHex()
-                                + ", which does the same. To pay a second time, change the memo");
-            }
-        }
     }
 
     private Optional<Proposed> earlier(JointAccount account, Request request) {

@@ -136,7 +136,6 @@ public enum WalletProblem implements ProblemCode {
     NOT_REPEATABLE(409),
     NOT_SIGNABLE(409),
     PROPOSAL_ENDED(409),
-    PROPOSAL_EXISTS(409),
     PROPOSAL_LATE(409),
     PROPOSAL_SHARED(409),
     TOO_MANY_PROPOSALS(409),

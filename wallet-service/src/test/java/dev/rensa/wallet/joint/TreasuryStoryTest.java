@@ -296,7 +296,7 @@ class TreasuryStoryTest extends Consortium {
 
         assertRefused("busy", () -> restored.propose(pay(money, 20), "rent-1"));
         mine(restored);
-        assertRefused("proposal-exists", () -> restored.propose(pay(money, 20), "rent-1"));
+        assertRefused("proposed-before", () -> restored.propose(pay(money, 20), "rent-1"));
     }
 
     @Test
