@@ -111,7 +111,7 @@ public final class OutcomeReader {
             }
             // With fast blocks every step finds new ones, so the search must not wait for a step without any.
             return accounts.find(account.id())
-                    .filter(now -> now.coverage().equals(reached) && lacksTransactions(now))
+                    .filter(now -> now.coverage().equals(reached) && lacksTransactions(now, proposals))
                     .map(now -> searchOlder(now, chain, retries))
                     .orElse(false);
         } catch (RuntimeException e) {
@@ -171,8 +171,13 @@ public final class OutcomeReader {
         return block.height() > tip.height() || !chain.has(block);
     }
 
+    /** Whether the search for older blocks can still find a transaction. */
+    static boolean isSearching(JointAccount account, ProposalStore proposals) {
+        return !account.coverage().lacksOlder() && lacksTransactions(account, proposals);
+    }
+
     /** Whether a block below the coverage has a transaction that the wallet needs, or could hide one. */
-    private boolean lacksTransactions(JointAccount account) {
+    private static boolean lacksTransactions(JointAccount account, ProposalStore proposals) {
         Coverage coverage = account.coverage();
         AccountPosition position = AccountPosition.of(account, proposals);
         // A transaction that a node has just reported may be in a block that the tracker has yet to read.

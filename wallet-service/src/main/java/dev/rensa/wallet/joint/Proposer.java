@@ -39,6 +39,7 @@ public final class Proposer {
     private final AccountEditor editor;
     private final QueueExchange exchange;
     private final ProposalStandings standings;
+    private final LostRequests lost;
     private final Wallets wallets;
     private final Nodes nodes;
     private final Assets assets;
@@ -66,6 +67,7 @@ public final class Proposer {
             AccountEditor editor,
             QueueExchange exchange,
             ProposalStandings standings,
+            LostRequests lost,
             Wallets wallets,
             Nodes nodes,
             Assets assets,
@@ -76,6 +78,7 @@ public final class Proposer {
         this.editor = editor;
         this.exchange = exchange;
         this.standings = standings;
+        this.lost = lost;
         this.wallets = wallets;
         this.nodes = nodes;
         this.assets = assets;
@@ -126,7 +129,11 @@ public final class Proposer {
 
     private Hash store(AccountEdit edit, Drafting drafting, Intent intent, Request request) {
         JointAccount account = edit.account();
-        JointDraft draft = drafting.draft(account, AccountPosition.of(account, proposals), proposals.open(account));
+        AccountPosition position = AccountPosition.of(account, proposals);
+        JointDraft draft = drafting.draft(account, position, proposals.open(account));
+        if (request.key() != null) {
+            lost.check(account, position, draft);
+        }
         JointProposal proposal = JointProposal.unsigned(draft);
         if (draft.keys().contains(account.ownKey())) {
             try (PrivateKey key = wallets.signerKey(account.wallet())) {

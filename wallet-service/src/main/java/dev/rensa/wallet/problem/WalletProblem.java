@@ -138,6 +138,7 @@ public enum WalletProblem implements ProblemCode {
     PROPOSAL_ENDED(409),
     PROPOSAL_LATE(409),
     PROPOSAL_SHARED(409),
+    PROPOSED_BEFORE(409),
     TOO_MANY_PROPOSALS(409),
     UNKNOWN_SIGNERS(422),
     WRONG_SIGNATURE(422);

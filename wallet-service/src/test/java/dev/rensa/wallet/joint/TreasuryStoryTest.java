@@ -20,6 +20,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -269,13 +270,16 @@ class TreasuryStoryTest extends Consortium {
         cafe.look();
         cafe.sign(rent);
         mine(bank);
+        bank.propose(pay(Money.COINS, 21), "rent-2");
 
         Path folder = Files.createDirectories(directory.resolve("restored"));
         WalletBench empty = new WalletBench(database(folder), folder, chain, List.of(node));
         empty.restore(backup, "correct horse battery staple");
+        now = Instant.now();
         JointMember restored = member(empty);
         mine(restored);
 
+        assertRefused("proposed-before", () -> restored.propose(pay(Money.COINS, 21), "rent-2"));
         assertThat(restored.propose(pay(Money.COINS, 20), "rent-1")).isEqualTo(rent);
         assertThat(restored.events(rent)).containsExactly("proposed", "signed", "ended carried-out");
     }

@@ -151,7 +151,7 @@ public class JointAccountResource {
             responseCode = "201",
             responseDescription = "The proposal")
     @APIResponse(responseCode = "404", description = "unknown-wallet or unknown-joint-account")
-    @APIResponse(responseCode = "409", description = "rules-too-old or too-many-proposals")
+    @APIResponse(responseCode = "409", description = "rules-too-old, too-many-proposals or proposed-before")
     @APIResponse(
             responseCode = "422",
             description =
