@@ -6,6 +6,8 @@ import { announce, ask, copy, fillList, once, say, setOptional, setText, setTime
 import { fillAddress } from "./facts.js";
 import { clicks } from "./forms.js";
 import { holdTitleOf } from "./hold/operations.js";
+import { fillJointAccounts, loadJointAccounts } from "./joint/accounts.js";
+import { fillProposals, loadProposals } from "./joint/proposals.js";
 import { requested, sentence, show, showAll } from "./money.js";
 import { learnNames, nameOf, showParty, titlesOf } from "./names.js";
 import { everything, status, symbol } from "./network.js";
@@ -19,6 +21,9 @@ const DECISIONS = {
 };
 
 const ENDED_PER_PAGE = 20;
+
+/** The page of a joint account has its older ones. */
+const ENDED_PROPOSALS = 5;
 
 /** The requests that can still be paid: those that wait, and those that were approved but could not be sent. */
 export async function loadWaiting() {
@@ -74,7 +79,7 @@ export async function approvalsView() {
   const titleOf = titlesOf();
   let shown = ENDED_PER_PAGE;
   const refresh = async () => {
-    const approvals = await loadWaiting();
+    const [approvals, proposals] = await Promise.all([loadWaiting(), showProposals(parts, titleOf, refresh)]);
     const loaded = await loadEnded(shown + 1);
     const ended = loaded.slice(0, shown);
     parts.older.hidden = loaded.length <= shown;
@@ -82,7 +87,7 @@ export async function approvalsView() {
     for (const approval of approvals) {
       approval.wallet = await titleOf(approval.walletId);
     }
-    parts.empty.hidden = approvals.length > 0;
+    parts.empty.hidden = approvals.length + proposals > 0;
     const make = (approval) => makeItem(approval, parts, refresh);
     fillList(parts.list, approvals, (approval) => approval.id, make, fillItem);
     parts.endedSection.hidden = ended.length === 0;
@@ -94,6 +99,19 @@ export async function approvalsView() {
   });
   await refresh();
   return { root: parts.root, refresh, poll: refresh };
+}
+
+/** Shows the joint accounts and their proposals, and returns how many are open. */
+async function showProposals(parts, titleOf, refresh) {
+  const accounts = await loadJointAccounts();
+  const load = async (state, count) => (accounts.length > 0 ? (await loadProposals({ state }, count)).proposals : []);
+  const [open, ended] = await Promise.all([load("open"), load("ended", ENDED_PROPOSALS)]);
+  await fillProposals(parts.proposals, open, titleOf, refresh);
+  await fillProposals(parts.endedProposals, ended, titleOf, refresh);
+  fillJointAccounts(parts.jointAccounts, accounts);
+  parts.jointSection.hidden = accounts.length === 0;
+  parts.endedProposalsSection.hidden = ended.length === 0;
+  return open.length;
 }
 
 function makeItem(approval, parts, refresh) {

@@ -3,7 +3,7 @@ import { commonHeaders } from "./api.js";
 import { addressOf } from "./place.js";
 
 const RETRY_MILLIS = 10_000;
-const TYPES = "entry,transfer,received,asset-transfer,asset-received";
+const TYPES = "entry,transfer,received,asset-transfer,asset-received,proposal";
 
 let hearing = false;
 

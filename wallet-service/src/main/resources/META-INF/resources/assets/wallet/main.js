@@ -18,6 +18,10 @@ import { linkToExplorer } from "./explorer.js";
 import { holdsView } from "./hold/list.js";
 import { placeView } from "./hold/place.js";
 import { holdView } from "./hold/settle.js";
+import { jointAccountView } from "./joint/account.js";
+import { jointAccountsView } from "./joint/accounts.js";
+import { loadProposals } from "./joint/proposals.js";
+import { jointChangeView, jointPayView } from "./joint/propose.js";
 import { keyView } from "./key.js";
 import { keysView } from "./keys.js";
 import { loadNames } from "./names.js";
@@ -67,6 +71,10 @@ const ROUTES = [
   [/^#\/wallets\/([^/]+)\/holds\/(outgoing)$/, "wallets", holdsView],
   [/^#\/wallets\/([^/]+)\/holds\/(reserve|offer)$/, "wallets", placeView],
   [/^#\/wallets\/([^/]+)\/holds\/([0-9a-f]{64})$/, "wallets", holdView],
+  [/^#\/wallets\/([^/]+)\/joint$/, "wallets", jointAccountsView],
+  [/^#\/wallets\/([^/]+)\/joint\/(\w+)$/, "wallets", jointAccountView],
+  [/^#\/wallets\/([^/]+)\/joint\/(\w+)\/pay$/, "wallets", jointPayView],
+  [/^#\/wallets\/([^/]+)\/joint\/(\w+)\/signers$/, "wallets", jointChangeView],
   [/^#\/assets$/, "assets", assetsView],
   [/^#\/assets\/new$/, "assets", defineView],
   [/^#\/assets\/([^/]+)$/, "assets", assetView],
@@ -208,11 +216,11 @@ function problemView(failure) {
 /** The parts around the view that the status does not cover. */
 async function loadFrame() {
   statusAtReload = status();
-  const [vault, approvals] = await Promise.all([get("/vault"), loadWaiting()]);
+  const [vault, approvals, { proposals }] = await Promise.all([get("/vault"), loadWaiting(), loadProposals({ state: "open" })]);
   document.getElementById("notice-locked").hidden = !vault.locked;
   const count = document.getElementById("approvals-count");
-  count.hidden = approvals.length === 0;
-  setText(count, String(approvals.length));
+  count.hidden = approvals.length + proposals.length === 0;
+  setText(count, String(approvals.length + proposals.length));
   reloadedAt = Date.now();
 }
 

@@ -29,11 +29,12 @@ export async function walletView(id) {
     showWallet(parts, now, held, page.assets);
     await countOffers(parts, path, now);
   };
-  for (const page of ["send", "receive", "payouts", "holds", "cards", "settings", "statement"]) {
+  for (const page of ["send", "receive", "payouts", "holds", "cards", "joint", "settings", "statement"]) {
     parts[page].href = `#${path}/${page}`;
   }
   parts.held.href = `#${path}/holds/outgoing`;
   parts.payouts.hidden = parts.cards.hidden = wallet.watchOnly;
+  parts.joint.hidden = wallet.watchOnly || !hasHolds();
   offerFaucet(parts.faucet, parts.trouble, () => wallet);
   setShort(parts.address, wallet.address);
   linkToExplorer(parts.explorer, `/address/${wallet.address}`, [wallet.address]);

@@ -14,6 +14,7 @@ const CHOICES = {
   typeSentFinal: ["transfer.final"],
   typeSentUnpaid: ["transfer.failed", "transfer.replaced", "transfer.expired"],
   typeSentSteps: ["transfer.requested", "transfer.reserved", "transfer.signed", "transfer.submitted", "transfer.mined"],
+  typeProposals: ["proposed", "signed", "declined", "ended", "reopened"].map((step) => `proposal.${step}`),
   typeAssetReceived: ["asset-received.final"],
   typeAssetFinal: ["asset-transfer.final"],
   typeAssetUnpaid: ["asset-transfer.failed", "asset-transfer.replaced", "asset-transfer.expired"],

@@ -1,0 +1,87 @@
+// One joint account: its balance, its present signers, and its proposals.
+import { call, get } from "../api.js";
+import { announce, ask, copy, copyText, say, setText, setWhole } from "../dom.js";
+import { linkToExplorer } from "../explorer.js";
+import { clicks, submits } from "../forms.js";
+import { show } from "../money.js";
+import { labelOf, titlesOf } from "../names.js";
+import { symbol } from "../network.js";
+import { linesOf, pageOf } from "./accounts.js";
+import { fillProposals, fillSigners, loadProposals } from "./proposals.js";
+
+/**
+ * @import { Account } from "./terms.js"
+ *
+ * @typedef {Record<"root" | "wallet" | "name" | "balance" | "address" | "copyAddress" | "policy" | "error", HTMLElement>
+ *   & Record<"unproven" | "outsider" | "signers" | "namesError" | "remove", HTMLElement>
+ *   & Record<"openSection" | "open" | "endedSection" | "ended" | "older", HTMLElement>
+ *   & Record<"back" | "all" | "pay" | "change" | "explorer", HTMLAnchorElement>
+ *   & {form: HTMLFormElement, lines: HTMLTextAreaElement}} Parts
+ */
+
+const ENDED_PER_PAGE = 10;
+
+/**
+ * @param {string} id of the wallet
+ * @param {string} address
+ */
+export async function jointAccountView(id, address) {
+  const wallet = `/wallets/${encodeURIComponent(id)}`;
+  const path = `${wallet}/joint-accounts/${address}`;
+  /** @type {Parts} */
+  const parts = copy("view-joint-account");
+  const titleOf = titlesOf();
+  let shown = ENDED_PER_PAGE;
+  const refresh = async () => {
+    const [account, open, ended] = await Promise.all([
+      get(path),
+      loadProposals({ state: "open", wallet: id, address }),
+      loadProposals({ state: "ended", wallet: id, address }, shown),
+    ]);
+    showAccount(parts, account);
+    await fillProposals(parts.open, open.proposals, titleOf, refresh);
+    await fillProposals(parts.ended, ended.proposals, titleOf, refresh);
+    parts.openSection.hidden = open.proposals.length === 0;
+    parts.endedSection.hidden = ended.proposals.length === 0;
+    parts.older.hidden = !ended.hasMore;
+  };
+  setText(parts.wallet, labelOf(await get(wallet)));
+  parts.back.href = `#${wallet}`;
+  parts.all.href = `#${wallet}/joint`;
+  parts.pay.href = `${pageOf({ walletId: id, address })}/pay`;
+  parts.change.href = `${pageOf({ walletId: id, address })}/signers`;
+  setWhole(parts.address, address);
+  linkToExplorer(parts.explorer, `/address/${address}`);
+  parts.copyAddress.addEventListener("click", () => copyText(address));
+  clicks(parts.older, parts.error, () => {
+    shown += ENDED_PER_PAGE;
+    return refresh();
+  });
+  submits(parts.form, parts.namesError, async () => {
+    await call("PATCH", path, JSON.stringify({ signers: linesOf(parts.lines.value) }));
+    parts.form.reset();
+    announce(say("saved"));
+    await refresh();
+  });
+  clicks(parts.remove, parts.namesError, async () => {
+    if (await ask(say("removeAsk", parts.name.textContent), say("jointRemoveHelp"), say("remove"))) {
+      await call("DELETE", path);
+      location.hash = `#${wallet}/joint`;
+    }
+  });
+  await refresh();
+  return { root: parts.root, refresh, poll: refresh };
+}
+
+/**
+ * @param {Parts} parts
+ * @param {Account} account
+ */
+function showAccount(parts, account) {
+  setText(parts.name, account.name);
+  show(parts.balance, account.balance, symbol());
+  setText(parts.policy, say("jointPolicy", account.required, account.signers.length));
+  parts.unproven.hidden = account.proven;
+  parts.outsider.hidden = account.signers.some(({ own }) => own);
+  fillSigners(parts.signers, account.signers);
+}
