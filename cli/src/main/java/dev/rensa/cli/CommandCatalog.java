@@ -20,10 +20,12 @@ import dev.rensa.cli.command.PaymentCommands;
 import dev.rensa.cli.command.PayoutCommand;
 import dev.rensa.cli.command.Proposing;
 import dev.rensa.cli.command.ReceiptCommands;
+import dev.rensa.cli.command.SigningCommands;
 import dev.rensa.cli.command.StatementCommand;
 import dev.rensa.cli.command.StatusCommand;
 import dev.rensa.cli.command.StoppedNodeCommands;
 import dev.rensa.cli.command.TillCommands;
+import dev.rensa.cli.command.TreasuryCommands;
 import dev.rensa.cli.command.ValidatorCommands;
 import dev.rensa.cli.command.WalletCommands;
 import dev.rensa.cli.member.MemberCommands;
@@ -66,6 +68,8 @@ final class CommandCatalog {
             CardCommands.class,
             TillCommands.class,
             GuardianCommands.class,
+            TreasuryCommands.class,
+            SigningCommands.class,
             JointCommands.class,
             ContactCommands.class,
             KeyCommands.class,

@@ -9,11 +9,13 @@ import dev.rensa.client.http.HttpCall;
 import dev.rensa.client.http.WalletConnection;
 import dev.rensa.client.json.JsonObject;
 import dev.rensa.client.view.ServiceStatus;
+import dev.rensa.client.view.Treasury;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Supplier;
@@ -102,6 +104,11 @@ public final class Rensa implements AutoCloseable {
     /** Payments that need a second person. */
     public ApprovalDesk approvals() {
         return new ApprovalDesk(calls);
+    }
+
+    /** The joint accounts of all wallets. {@link RensaWallet#treasuries} acts for one of them. */
+    public List<Treasury> treasuries() {
+        return TreasuryDesk.all(calls);
     }
 
     /** API keys. */

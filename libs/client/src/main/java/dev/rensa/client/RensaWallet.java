@@ -139,6 +139,11 @@ public final class RensaWallet {
         return new HoldDesk(calls, id());
     }
 
+    /** Proposes and signs for joint accounts, as one of their members. That needs rules 4. */
+    public TreasuryDesk treasuries() {
+        return new TreasuryDesk(calls, id());
+    }
+
     /**
      * What it holds of an asset, without expired lots.
      *

@@ -32,6 +32,11 @@ public final class EventSelection {
         return of("entry");
     }
 
+    /** Each step of the proposals of joint accounts. */
+    public static EventSelection proposals() {
+        return of("proposal");
+    }
+
     /** Subjects such as {@code received}, or single types such as {@code asset-transfer.failed}. */
     public static EventSelection of(String... types) {
         if (types.length == 0) {

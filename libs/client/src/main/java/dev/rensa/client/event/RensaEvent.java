@@ -36,6 +36,11 @@ public record RensaEvent(String id, JsonObject json) {
         return type().startsWith("entry.") ? Optional.of(new Entry(json)) : Optional.empty();
     }
 
+    /** The digest of the proposal in an event {@code proposal}; empty for other types. */
+    public Optional<String> proposalDigest() {
+        return type().startsWith("proposal.") ? json.findText("digest") : Optional.empty();
+    }
+
     /** Whether a wallet received this payment, in coins or in assets. */
     public boolean isReceived() {
         return type().startsWith("received.") || type().startsWith("asset-received.");
