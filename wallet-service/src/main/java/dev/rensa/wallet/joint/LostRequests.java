@@ -38,7 +38,7 @@ public final class LostRequests {
         if (loss == null || clock.millis() - loss.untilMillis() > SUSPICION.toMillis()) {
             return;
         }
-        if (account.claim().nextNonce() > position.nextNonce() || OutcomeReader.isSearching(account, proposals)) {
+        if (hasUnreadTransactions(account, position) || OutcomeReader.isSearching(account, proposals)) {
             throw new ProblemException(
                     WalletProblem.BUSY, "the wallet is reading the joint account's transactions: try again later");
         }
@@ -50,5 +50,14 @@ public final class LostRequests {
                             "a restore has lost idempotency keys, and the proposal " + twin.toHex()
                                     + " from that time does the same. For a further payment, change the memo");
                 });
+    }
+
+    /** A position that is not proven is the node's own word, so it says nothing about what the wallet has read. */
+    private static boolean hasUnreadTransactions(JointAccount account, AccountPosition position) {
+        JointAccount.Claim claim = account.claim();
+        return position.isProven()
+                ? claim.nextNonce() > position.nextNonce()
+                : claim.nextNonce() > 0
+                        && claim.height() > account.coverage().tip().height();
     }
 }

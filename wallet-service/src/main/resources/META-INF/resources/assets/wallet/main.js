@@ -216,7 +216,9 @@ function problemView(failure) {
 /** The parts around the view that the status does not cover. */
 async function loadFrame() {
   statusAtReload = status();
-  const [vault, approvals, { proposals }] = await Promise.all([get("/vault"), loadWaiting(), loadProposals({ state: "open" })]);
+  // A badge must not keep the view from loading. The page of the approvals reports the failure.
+  const open = loadProposals({ state: "open" }).catch(() => ({ proposals: [] }));
+  const [vault, approvals, { proposals }] = await Promise.all([get("/vault"), loadWaiting(), open]);
   document.getElementById("notice-locked").hidden = !vault.locked;
   const count = document.getElementById("approvals-count");
   count.hidden = approvals.length + proposals.length === 0;

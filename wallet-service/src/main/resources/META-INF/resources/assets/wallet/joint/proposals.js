@@ -54,6 +54,7 @@ const WARNINGS = {
   waits: "warnWaits",
   "lacks-coins": "warnLacksCoins",
   repeats: "warnRepeats",
+  "high-fee": "warnHighFee",
 };
 
 /** A signature with its wrapping is far smaller. */

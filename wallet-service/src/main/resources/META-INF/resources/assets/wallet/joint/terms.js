@@ -2,7 +2,7 @@
 import { copy, say, setText, setWhole, timeText } from "../dom.js";
 import { fillCode, fillFacts, textFact } from "../facts.js";
 import { exact, sentence, unitsToExact } from "../money.js";
-import { namedAddresses } from "../names.js";
+import { contactOf, namedAddresses } from "../names.js";
 
 /**
  * @import { components } from "wallet-api"
@@ -193,7 +193,10 @@ function definitionFacts({ name, symbol, decimals, cap, utcOffsetMinutes, transf
  * @returns {Fact}
  */
 function partyFact(label, address, terms) {
-  const known = address === terms.address ? terms.accountName : namedAddresses().find((each) => each.address === address)?.name;
+  const entry = namedAddresses().find((each) => each.address === address);
+  // A customer can choose a name that looks like a supplier's.
+  const named = entry && (contactOf(entry.name)?.address === address ? entry.name : say("partyOwnWallet", entry.name));
+  const known = address === terms.address ? terms.accountName : named;
   const name = NOBODY.test(address) ? say("partyNobody") : (known ?? say("partyUnknown"));
   return [label, (element) => element.replaceChildren(...namedWhole(name, address))];
 }
