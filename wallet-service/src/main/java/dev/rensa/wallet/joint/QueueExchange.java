@@ -193,6 +193,9 @@ public final class QueueExchange {
                         e.problem().code().equals(RejectionReason.NOT_FOUND.code())
                                 ? Refusal.of("no-queue", "the node is too old to pass proposals on: upgrade it")
                                 : Refusal.of(e.problem().code(), e.problem().detail()));
+            } catch (NodeUnavailableException e) {
+                // A proxy may not know this route. That must not exclude its node from ordinary payments.
+                return Optional.of(Refusal.of("no-queue", e.getMessage()));
             }
         });
     }

@@ -184,7 +184,11 @@ public class GuardedAccessTest {
                 + " POST /wallets/faucet/transfers; POST /wallets/faucet/transfers/x/fee;"
                 + " POST /wallets/faucet/transfers/x/cancel; POST /wallets/faucet/payouts; PUT /contacts/x;"
                 + " DELETE /contacts/x; PUT /contacts?name=x; DELETE /contacts?name=x; POST /approvals/x/withdraw",
-        "approver, POST /approvals/x/approve; POST /approvals/x/refuse"
+        "approver, POST /approvals/x/approve; POST /approvals/x/refuse",
+        "approver, POST /wallets/x/joint-accounts; PATCH /wallets/x/joint-accounts/y; DELETE /wallets/x/joint-accounts/y;"
+                + " POST /wallets/x/joint-accounts/y/proposals; POST /wallets/x/proposals/y/sign;"
+                + " POST /wallets/x/proposals/y/decline; POST /wallets/x/proposals/y/signatures;"
+                + " POST /wallets/x/proposals/y/discard; POST /wallets/x/proposals/y/repeat"
     })
     void shouldLetNoOtherRoleCall(String role, String calls) {
         for (String other : List.of("reader", "spender", "approver")) {

@@ -20,7 +20,7 @@ class ChangedTestsTest {
     @CsvSource(delimiter = '|', textBlock = """
             wallet-service/src/test/java/PayTest.java | wallet-service
             wallet-service/src/main/java/Pay.java     | testing/benchmarks testing/network-tests wallet-service
-            libs/client/pom.xml                       | testing/benchmarks cli libs/client libs/client-junit testing/network-tests node-service libs/transport
+            libs/client/pom.xml                       | testing/benchmarks cli libs/client libs/client-junit testing/network-tests node-service libs/transport wallet-service
             scripts/jdk.sh                            | testing/network-tests
             docs/reference/metrics.md                 | testing/network-tests node-service
             docs/reference/api-node.md                | testing/network-tests node-service

@@ -23,7 +23,10 @@ export async function jointAccountsView(id) {
   parts.back.href = `#${path}`;
   const refresh = async () => {
     const accounts = await loadJointAccounts();
-    fillJointAccounts(parts.list, accounts.filter(({ walletId }) => walletId === id));
+    fillJointAccounts(
+      parts.list,
+      accounts.filter(({ walletId }) => walletId === id),
+    );
   };
   try {
     const { line } = await get(`${path}/signer`);
@@ -34,7 +37,9 @@ export async function jointAccountsView(id) {
     explain(parts.lineError, failure);
   }
   parts.lines.addEventListener("input", () => {
-    parts.requiredField.hidden = !linesOf(parts.lines.value).every((line) => line.includes("=") && !line.startsWith("{"));
+    parts.requiredField.hidden = !linesOf(parts.lines.value).every(
+      (line) => line.includes("=") && !line.startsWith("{"),
+    );
   });
   forgiveEdits(parts.form);
   submits(parts.form, parts.error, async () => {
@@ -75,7 +80,10 @@ export function pageOf({ walletId, address }) {
 
 /** @param {string} text */
 export function linesOf(text) {
-  return text.split("\n").map((line) => line.trim()).filter(Boolean);
+  return text
+    .split("\n")
+    .map((line) => line.trim())
+    .filter(Boolean);
 }
 
 /**
@@ -87,7 +95,12 @@ export function linesOf(text) {
 function read(parts) {
   const name = parts.name.value.trim();
   const lines = linesOf(parts.lines.value);
-  if (![judge(parts.name, name ? "" : say("nameMissing")), judge(parts.lines, lines.length > 0 ? "" : say("jointLinesMissing"))].every(Boolean)) {
+  if (
+    ![
+      judge(parts.name, name ? "" : say("nameMissing")),
+      judge(parts.lines, lines.length > 0 ? "" : say("jointLinesMissing")),
+    ].every(Boolean)
+  ) {
     return undefined;
   }
   if (lines[0].startsWith("{")) {

@@ -95,12 +95,20 @@ export async function fillProposals(list, proposals, titleOf, refresh) {
   for (const { walletId } of proposals) {
     wallets.set(walletId, await titleOf(walletId));
   }
-  const ordered = proposals.every(({ state }) => state === "open") ? [...proposals].sort((a, b) => a.nonce - b.nonce) : proposals;
-  fillList(list, ordered, pathOf, () => makeCard(refresh), (/** @type {Card} */ card, /** @type {Proposal} */ proposal) => {
-    card.proposal = proposal;
-    setText(card.account, `${proposal.accountName} · ${wallets.get(proposal.walletId)}`);
-    fillCard(card, proposal);
-  });
+  const ordered = proposals.every(({ state }) => state === "open")
+    ? [...proposals].sort((a, b) => a.nonce - b.nonce)
+    : proposals;
+  fillList(
+    list,
+    ordered,
+    pathOf,
+    () => makeCard(refresh),
+    (/** @type {Card} */ card, /** @type {Proposal} */ proposal) => {
+      card.proposal = proposal;
+      setText(card.account, `${proposal.accountName} · ${wallets.get(proposal.walletId)}`);
+      fillCard(card, proposal);
+    },
+  );
 }
 
 /** @param {Proposal} proposal */
@@ -158,7 +166,11 @@ async function decideOn(action, shown) {
   /** @type {Proposal} */
   const proposal = await get(pathOf(shown));
   if (await confirmTerms(proposal, { title: say(title), help: say(help), yes: say(yes) }, proposal.warnings)) {
-    await post(`${pathOf(proposal)}/${action}`, undefined, action === "repeat" ? { "Idempotency-Key": freshName() } : {});
+    await post(
+      `${pathOf(proposal)}/${action}`,
+      undefined,
+      action === "repeat" ? { "Idempotency-Key": freshName() } : {},
+    );
     announce(say(done));
   }
 }
@@ -212,7 +224,8 @@ function fillCard(card, proposal) {
     textFact(say("nonce"), String(proposal.nonce)),
     codeFact(say("proposalDigest"), proposal.digest),
     textFact(say("time"), timeText(proposal.seenAtMillis)),
-    transactionId && codeFact(say(proposal.state === "carried-out" ? "transactionId" : "proposalEndedBy"), transactionId),
+    transactionId &&
+      codeFact(say(proposal.state === "carried-out" ? "transactionId" : "proposalEndedBy"), transactionId),
   ];
   fillFacts(card.technical, facts.filter(Boolean));
   linkToExplorer(card.explorer, transactionId && `/tx/${transactionId}`);
@@ -228,7 +241,9 @@ function fillState(card, proposal) {
   const isLocal = proposal.actions.includes("discard");
   const isComplete = policy.missing + (nextPolicy?.missing ?? 0) === 0;
   const waiting = missingDeclines === 0 ? "proposalCancelling" : isComplete ? "proposalComplete" : "proposalOpen";
-  const [name, help, colour] = isOpen ? [waiting, isLocal ? "proposalLocal" : "", "warn"] : (ENDS[state] ?? ["", "", "warn"]);
+  const [name, help, colour] = isOpen
+    ? [waiting, isLocal ? "proposalLocal" : "", "warn"]
+    : (ENDS[state] ?? ["", "", "warn"]);
   setText(card.state, name ? say(name) : state);
   card.state.className = `chip ${colour}`;
   setOptional(card.outcome, help && say(help));
@@ -268,10 +283,18 @@ export function fillSigners(list, signers, proposal) {
       isMissing && [say("signerMissing"), ""],
     ].filter((mark) => Array.isArray(mark));
     item.marks.replaceChildren(
-      ...marks.map(([textContent, colour]) => Object.assign(document.createElement("span"), { textContent, className: `chip ${colour}` })),
+      ...marks.map(([textContent, colour]) =>
+        Object.assign(document.createElement("span"), { textContent, className: `chip ${colour}` }),
+      ),
     );
   };
-  fillList(list, signers, (/** @type {Signer} */ { key }) => key, () => copy("item-signer"), fill);
+  fillList(
+    list,
+    signers,
+    (/** @type {Signer} */ { key }) => key,
+    () => copy("item-signer"),
+    fill,
+  );
 }
 
 /**

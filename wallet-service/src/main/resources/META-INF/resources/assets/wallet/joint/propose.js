@@ -123,7 +123,11 @@ async function offerProposal(parts, id, address, place, read) {
     const { minimumFee } = status().network;
     const fee = { symbol: symbol(), quantity: coins(minimumFee), amount: minimumFee };
     const terms = { ...order.terms, address, accountName: account.name, fee, policy: await get(path) };
-    const words = { title: say("proposeAsk"), help, yes: say(signs ? "proposalProposeNow" : "proposalProposeUnsigned") };
+    const words = {
+      title: say("proposeAsk"),
+      help,
+      yes: say(signs ? "proposalProposeNow" : "proposalProposeUnsigned"),
+    };
     if (await confirmTerms(terms, words)) {
       await deliver({ body: order.body, summary: order.summary });
     }

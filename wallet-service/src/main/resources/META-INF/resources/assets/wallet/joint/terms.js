@@ -57,7 +57,9 @@ const LAST_TIME_MILLIS = 8.64e15;
  * @param {Terms} terms
  */
 export function isShown({ kind, operations }) {
-  return ["operations", "change", "cancellation"].includes(kind) && Boolean(operations?.every((each) => KINDS[each.kind]));
+  return (
+    ["operations", "change", "cancellation"].includes(kind) && Boolean(operations?.every((each) => KINDS[each.kind]))
+  );
 }
 
 /**
@@ -110,13 +112,23 @@ function stepsOf(terms) {
  * @returns {Step}
  */
 function changeStep(present, next) {
-  const has = (/** @type {Policy} */ policy, /** @type {Signer} */ { key }) => policy.signers.some((each) => each.key === key);
+  const has = (/** @type {Policy} */ policy, /** @type {Signer} */ { key }) =>
+    policy.signers.some((each) => each.key === key);
   return {
     title: say("stepChange", next.required, next.signers.length),
     facts: [
-      signersFact(say("signersJoin"), next.signers.filter((signer) => !has(present, signer))),
-      signersFact(say("signersLeave"), present.signers.filter((signer) => !has(next, signer))),
-      signersFact(say("signersStay"), next.signers.filter((signer) => has(present, signer))),
+      signersFact(
+        say("signersJoin"),
+        next.signers.filter((signer) => !has(present, signer)),
+      ),
+      signersFact(
+        say("signersLeave"),
+        present.signers.filter((signer) => !has(next, signer)),
+      ),
+      signersFact(
+        say("signersStay"),
+        next.signers.filter((signer) => has(present, signer)),
+      ),
     ],
   };
 }
@@ -224,7 +236,9 @@ function namedWhole(name, text) {
 function quotedFact(label, text) {
   const quote = document.createElement("q");
   quote.dir = "auto";
-  quote.textContent = text.replace(UNSAFE, (found) => Array.from(found, (each) => `\\u{${each.codePointAt(0)?.toString(16)}}`).join(""));
+  quote.textContent = text.replace(UNSAFE, (found) =>
+    Array.from(found, (each) => `\\u{${each.codePointAt(0)?.toString(16)}}`).join(""),
+  );
   return [label, (element) => element.replaceChildren(quote)];
 }
 
