@@ -255,7 +255,8 @@ final class GoodRequests {
     }
 
     private void jointAccounts() throws IOException, InterruptedException {
-        Map<String, String> path = new HashMap<>(Map.of("id", good("POST /wallets", Map.of(), "{\"label\":\"bank\"}")));
+        Map<String, String> path = new HashMap<>(
+                Map.of("id", good("POST /wallets", Map.of(), "{\"label\":\"bank\",\"reference\":\"member-1\"}")));
         String own = answer(request("GET /wallets/{id}/signer", path, null), null)
                 .path("line")
                 .asText();

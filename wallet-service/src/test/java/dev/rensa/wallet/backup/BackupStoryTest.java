@@ -107,6 +107,11 @@ class BackupStoryTest {
             "book_entry",
             "book_asset",
             "gone_entry",
+            // TreasuryStoryTest restores these.
+            "joint_account",
+            "joint_proposal",
+            "joint_request",
+            "joint_event",
             "recovery");
 
     private static final PublicKey WATCHED = PublicKey.fromHex("22".repeat(32));
