@@ -13,22 +13,36 @@ public record TypedReference(String typed) {
     /** The distance from an ASCII character to its full-width form. */
     private static final int FULL_WIDTH = 'Ａ' - 'A';
 
-    /** The key of the hyphen also gives a long vowel mark. */
-    private static final Pattern DASH = Pattern.compile("(?<=[0-9A-Za-z])[‐‑–−ーｰ](?=[0-9])");
+    /** The key of the hyphen also gives a long vowel mark or a bar. Beside kana, these belong to a word. */
+    private static final Pattern DASH = Pattern.compile("(?<=[0-9A-Za-z])[\\p{Pd}−ーｰ](?=[0-9A-Za-z])");
 
     /** The spelling of a new wallet, with ASCII in place of full-width characters. */
     public String plain() {
-        String narrow =
-                shift(typed.replace('\u3000', ' '), '！', '～', -FULL_WIDTH).strip();
-        return narrow.isEmpty() ? typed : DASH.matcher(narrow).replaceAll("-");
+        return DASH.matcher(narrow()).replaceAll("-");
     }
 
     /** The spellings that an existing wallet may have, the likeliest first. */
     public List<String> spellings() {
-        String wide = shift(plain(), '!', '~', FULL_WIDTH);
-        return Stream.of(typed, plain(), wide, wide.replace('－', 'ー'), wide.replace('－', '−'), wide.replace('－', '-'))
+        String plain = plain();
+        String wide = wide();
+        return Stream.of(
+                        Stream.of(typed, plain, narrow(), wide),
+                        Stream.of('ー', '−', '-', '―').map(dash -> wide.replace('－', dash)),
+                        Stream.of("ー", "−", "―").map(dash -> DASH.matcher(plain).replaceAll(dash)))
+                .flatMap(some -> some)
                 .distinct()
                 .toList();
+    }
+
+    /** The plain spelling in full-width characters. */
+    public String wide() {
+        return shift(plain(), '!', '~', FULL_WIDTH);
+    }
+
+    private String narrow() {
+        String narrow =
+                shift(typed.replace('\u3000', ' '), '！', '～', -FULL_WIDTH).strip();
+        return narrow.isEmpty() ? typed : narrow;
     }
 
     private static String shift(String text, char first, char last, int distance) {

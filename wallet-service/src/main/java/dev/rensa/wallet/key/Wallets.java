@@ -193,11 +193,11 @@ public final class Wallets {
         }
     }
 
-    /** How a stored wallet spells a reference. */
-    public Optional<String> spellingOf(TypedReference reference) {
+    /** How the stored wallets spell a reference, the likeliest first. */
+    public List<String> spellingsOf(TypedReference reference) {
         return reference.spellings().stream()
                 .filter(each -> !list(WalletQuery.ofReference(each)).isEmpty())
-                .findFirst();
+                .toList();
     }
 
     /** Whether a wallet's name was erased. The wallet need not be stored. */

@@ -122,6 +122,42 @@ class ShopPageTest extends PageTestBase {
     }
 
     @Test
+    void shouldTakeEveryDashForAHyphenAndRefuseAnotherCase() {
+        String known = customer("12-AB");
+        String withMark = customer("13ーAB");
+        Page office = signIn(GuardedSettings.ADMIN_KEY, "/new/customer");
+
+        for (String typed : List.of("１２ーＡＢ", "12―AB", "13-AB")) {
+            signUp(office, typed, false);
+            button(office, "Done").click();
+            assertThat(office.locator("#customer-label")).isEmpty();
+        }
+        signUp(office, "12-ab", false);
+
+        assertThat(office.locator("form [data-part=error]")).containsText("looks like 12-AB (Mio)");
+        withReference("12-ab").body("wallets", empty());
+        cardsOf(known).body("cards", hasSize(2));
+        cardsOf(withMark).body("cards", hasSize(1));
+        expectConsoleError("Failed to load resource");
+    }
+
+    @Test
+    void shouldNotChooseBetweenTwoCustomersWhoseReferencesLookAlike() {
+        String plain = customer("14-AB");
+        String wide = customer("１４－ＡＢ");
+        Page office = signIn(GuardedSettings.ADMIN_KEY, "/new/customer");
+
+        signUp(office, "１４ーＡＢ", false);
+        assertThat(office.locator("form [data-part=error]")).containsText("looks like 14-AB and １４－ＡＢ");
+        signUp(office, "１４－ＡＢ", false);
+
+        assertThat(office.locator("dialog.new-card")).isVisible();
+        cardsOf(plain).body("cards", empty());
+        cardsOf(wide).body("cards", hasSize(1));
+        expectConsoleError("Failed to load resource");
+    }
+
+    @Test
     void shouldCreateNoSecondCustomerForOneWhomTheDeskMayNotServe() {
         customer("４７１１－２００");
         Page desk = signIn(key("enroller"), "/new/customer");

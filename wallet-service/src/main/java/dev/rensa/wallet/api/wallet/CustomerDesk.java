@@ -23,8 +23,8 @@ public interface CustomerDesk {
     /** Stores the lost customer with this reference, if the ledger knows one. */
     boolean bringBack(WalletName name, String reference);
 
-    /** The spelling of the stored or lost wallet that has a reference, and otherwise the plain one. */
-    String spellingOf(TypedReference reference, char[] passphrase);
+    /** The spellings of the stored or lost wallets that a typed reference can mean. */
+    List<String> spellingsOf(TypedReference reference, char[] passphrase);
 
     /** Whether an enroller has created a wallet. */
     boolean isEnrolled(WalletId wallet);

@@ -9,6 +9,7 @@ import dev.rensa.wallet.api.caller.Caller;
 import dev.rensa.wallet.key.Contact;
 import dev.rensa.wallet.key.ContactStore;
 import dev.rensa.wallet.key.NameLook;
+import dev.rensa.wallet.key.TypedReference;
 import dev.rensa.wallet.key.Wallet;
 import dev.rensa.wallet.key.WalletId;
 import dev.rensa.wallet.key.WalletQuery;
@@ -30,6 +31,9 @@ import org.jspecify.annotations.Nullable;
 final class DistinctNames {
 
     private static final Pattern ADDRESS = Pattern.compile("[a-z0-9]{1,30}1[a-z0-9]{50,70}");
+
+    /** The spellings of such a reference were looked up, so a sign-up need not read all names. */
+    private static final Pattern NUMBER = Pattern.compile("[0-9-]+");
 
     private final WalletStore wallets;
     private final ContactStore contacts;
@@ -54,6 +58,38 @@ final class DistinctNames {
         if (!label.equals(reference)) {
             check(label, reference != null, null, _ -> false);
         }
+    }
+
+    /**
+     * The spelling that a typed reference gets. It refuses one that may mean another wallet, whatever the request prefers.
+     *
+     * @param known the spellings of the wallets that it can mean
+     */
+    String choose(TypedReference reference, List<String> known) {
+        if (known.size() > 1) {
+            throw unclear(reference, String.join(" and ", known));
+        }
+        if (!known.isEmpty()) {
+            return known.getFirst();
+        }
+        String plain = reference.plain();
+        if (!NUMBER.matcher(plain).matches()) {
+            NameLook look = NameLook.of(plain);
+            wallets.forEachName((_, other) -> {
+                if (looksLike(look, other.reference())) {
+                    throw unclear(reference, other.reference() + " (" + other.label() + ")");
+                }
+            });
+        }
+        return plain;
+    }
+
+    private ProblemException unclear(TypedReference reference, String others) {
+        return new ProblemException(
+                WalletProblem.NAME_TAKEN,
+                "the reference '" + reference.typed() + "' looks like "
+                        + (caller.has(Role.READER) ? others : "one that is in use")
+                        + ". Enter a known customer's reference exactly, and give a new customer another one");
     }
 
     void checkLabel(HttpServerRequest request, Wallet wallet, String label) {

@@ -136,7 +136,7 @@ public class WalletResource {
                     @DefaultValue("false")
                     @Schema(
                             description =
-                                    "Take `reference` for that of a stored or lost wallet which differs only in full-width characters. A new wallet gets the plain form")
+                                    "Take `reference` for that of a stored or lost wallet which differs only in full-width characters. A new wallet gets the plain form, unless that looks like another reference")
                     boolean anyWidth,
             @NotNull @Valid WalletBodies.NewWallet given,
             @Context HttpServerRequest request) {
@@ -170,7 +170,8 @@ public class WalletResource {
         }
         char[] passphrase = Objects.requireNonNullElse(body.passphrase(), "").toCharArray();
         try {
-            return body.withReference(customers.spellingOf(new TypedReference(typed), passphrase));
+            TypedReference reference = new TypedReference(typed);
+            return body.withReference(names.choose(reference, customers.spellingsOf(reference, passphrase)));
         } finally {
             Arrays.fill(passphrase, '\0');
         }
@@ -202,7 +203,7 @@ public class WalletResource {
                     @DefaultValue("false")
                     @Schema(
                             description =
-                                    "If no wallet has `reference`, find one whose reference differs only in full-width characters")
+                                    "If no wallet has `reference`, find the only one whose reference differs only in full-width characters")
                     boolean anyWidth,
             @QueryParam("label") @Schema(description = "Only wallets with exactly this label", minLength = 1) @Nullable
                     String label,
@@ -213,9 +214,8 @@ public class WalletResource {
                             minLength = 1)
                     @Nullable
                     String q) {
-        String reference = anyWidth && given != null
-                ? wallets.spellingOf(new TypedReference(given)).orElse(given)
-                : given;
+        List<String> spellings = anyWidth && given != null ? wallets.spellingsOf(new TypedReference(given)) : List.of();
+        String reference = spellings.size() == 1 ? spellings.getFirst() : given;
         if (!caller.has(Role.READER)) {
             if (reference == null || label != null || q != null || after != null || offset > 0) {
                 throw new ProblemException(WalletProblem.ROLE_MISSING, "an enroller may only look up one `reference`");

@@ -80,8 +80,8 @@ final class Enrolments implements CustomerDesk {
     }
 
     @Override
-    public String spellingOf(TypedReference reference, char[] passphrase) {
-        return customers.spellingOf(reference, passphrase);
+    public List<String> spellingsOf(TypedReference reference, char[] passphrase) {
+        return customers.spellingsOf(reference, passphrase);
     }
 
     @Override

@@ -12,8 +12,10 @@ import dev.rensa.wallet.seed.Generations.Generation;
 import dev.rensa.wallet.seed.NewWallets;
 import dev.rensa.wallet.shop.card.CardStore;
 import jakarta.inject.Singleton;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.IntFunction;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Creates the wallets of customers, and brings back those that the database has lost. Thread-safe. */
@@ -95,18 +97,19 @@ public final class Customers {
     }
 
     /**
-     * The spelling of the wallet that has a reference, in the database or in a lost time, and otherwise the plain one.
+     * The spellings of the wallets that a typed reference can mean, in the database or in a lost time. The exact
+     * spelling means only its own wallet.
      *
      * @param passphrase BIP-39's, empty for none
      */
-    public String spellingOf(TypedReference reference, char[] passphrase) {
-        return wallets.spellingOf(reference)
-                .or(() -> reference.spellings().stream()
-                        .filter(each -> generations.mayBeLost()
-                                && (hasLostOwner(each)
-                                        || (passphrase.length > 0 && others.hasLostOwner(each, passphrase))))
-                        .findFirst())
-                .orElseGet(reference::plain);
+    public List<String> spellingsOf(TypedReference reference, char[] passphrase) {
+        List<String> stored = wallets.spellingsOf(reference);
+        Predicate<String> isKnown = each -> stored.contains(each)
+                || (generations.mayBeLost()
+                        && (hasLostOwner(each) || (passphrase.length > 0 && others.hasLostOwner(each, passphrase))));
+        return isKnown.test(reference.typed())
+                ? List.of(reference.typed())
+                : reference.spellings().stream().skip(1).filter(isKnown).toList();
     }
 
     /** Whether the ledger knows a wallet with this reference that the database has lost. Nothing is stored. */
