@@ -181,7 +181,7 @@ class IssuerTasksTest {
         assertThat(run("move-in pom.xml --asset POINT --preview")).contains("The customer 8 was erased");
         assertThat(wallet.sent.stream().filter(each -> each.target().equals(TRIAL)))
                 .extracting(each -> each.body().texts("withoutWallet").size())
-                .containsExactly(250, 50, 2);
+                .containsExactly(250, 50, 1);
     }
 
     @Test
@@ -222,11 +222,39 @@ class IssuerTasksTest {
 
     @Test
     void shouldPointOutCustomersWhoseNumbersLookAlike() {
-        wallet.on("GET /wallets?reference=９", "{'wallets':[" + CUSTOMER.formatted("９", "Jiro") + "]}");
-        customers("3001", "３００１", "１", "9", "c-5", "C-5", "042", "42", "8");
+        wallet.on("GET /wallets?reference=D-9", "{'wallets':[" + CUSTOMER.formatted("D-9", "Jiro") + "]}");
+        customers("d-9", "c-5", "C-5", "042", "42", "8");
 
         assertThat(run("move-in pom.xml --asset POINT --preview"))
-                .contains("wallets: 3001 and ３００１, １ and 1, 9 and ９, c-5 and C-5, 042 and 42.");
+                .contains("wallets: d-9 and D-9, c-5 and C-5, 042 and 42.");
+    }
+
+    @Test
+    void shouldCreateNobodyIfAReferenceMayMeanAnotherCustomer() {
+        customers("7", "１");
+        wallet.on(TRIAL, "{'ambiguous':[{'reference':'１','other':'1'}]}");
+
+        assertThat(run("move-in pom.xml --asset POINT --yes")).contains("line 3: The customer １ may be 1,");
+        assertThat(wallet.sent).extracting(ScriptedWallet.Sent::target).containsOnly(PREVIEW, TRIAL);
+    }
+
+    @Test
+    void shouldCheckTwoSpellingsTogetherThatLieFarApartInALongTable() {
+        customers(IntStream.rangeClosed(2, 300)
+                .mapToObj(number -> number == 300 ? "２" : Integer.toString(number))
+                .toArray(String[]::new));
+
+        run("move-in pom.xml --asset POINT --preview");
+
+        assertThat(wallet.sent.getLast().body().texts("withoutWallet")).containsExactly("2", "２");
+    }
+
+    @Test
+    void shouldReplaceTheCardOfAReferenceInTheOtherWidth() {
+        wallet.on("GET /wallets?reference=１&anyWidth=true", "{'wallets':[" + CUSTOMER.formatted("1", "Ai") + "]}")
+                .on("POST /wallets/w1/cards/lost", "{'id':'k','code':'NEW','link':'card#s'}");
+
+        assertThat(run("card lost １")).contains("is taken for '1'", "NEW");
     }
 
     private void customers(String... references) {

@@ -101,7 +101,7 @@ public final class MoveInCommand {
     /** The wallets that exist so far, by their references. */
     private final Map<String, RensaWallet> wallets = new LinkedHashMap<>();
 
-    /** The references of other wallets that differ from a new customer's only in width. */
+    /** The references of other wallets that differ from a new customer's only in case. */
     private final Set<String> similar = new LinkedHashSet<>();
 
     /** The addresses that an earlier run has paid for customers who were erased since, by their references. */
@@ -150,6 +150,7 @@ public final class MoveInCommand {
         session.intends(new Intent.Payout(issuer, asset.symbol(), true));
         Trial trial =
                 tryIssuing(table, maybeErased(asset, issuer, sending), asset.today(), asset, issuer, lastDay, sending);
+        requireClearReferences(table, trial, terminal);
         List<Line> balances = trial.balances();
         leaveOutErased(trial);
         Set<Line> issued = Set.copyOf(balances);
@@ -184,7 +185,7 @@ public final class MoveInCommand {
         if (first == null) {
             session.rensa().wallets().find(reference).ifPresent(wallet -> wallets.put(reference, wallet));
             if (!wallets.containsKey(reference)) {
-                CustomerReferences.inOtherWidth(reference, session).ifPresent(similar::add);
+                CustomerReferences.inOtherCase(reference, session).ifPresent(similar::add);
             }
         } else if (reference.equals("0") && !wallets.containsKey(reference)) {
             throw CommandFailure.usage("Line " + first.number() + " has the customer 0 too. A look-up gives 0 for an"
@@ -193,6 +194,25 @@ public final class MoveInCommand {
             throw CommandFailure.usage(
                     "Line " + first.number() + " has another name for the customer " + reference + ".");
         }
+    }
+
+    /** Only the table's owner knows whether two spellings are one person. */
+    private static void requireClearReferences(PayoutTable table, Trial trial, Terminal terminal) {
+        Map<String, String> others = new HashMap<>();
+        for (JsonObject each : trial.answer().list("ambiguous", found -> found)) {
+            others.put(each.text("reference"), each.text("other"));
+        }
+        table.checkEach(
+                line -> {
+                    String other = others.get(line.recipient());
+                    if (other != null) {
+                        throw CommandFailure.usage("The customer " + line.recipient() + " may be " + other
+                                + ", who is in this table, has a wallet, or was erased. The numbers differ only in"
+                                + " width, dashes or case. Use one spelling for one person, and give another person"
+                                + " another number.");
+                    }
+                },
+                terminal);
     }
 
     /** A wallet that has such a reference now belongs to another person. */
@@ -217,18 +237,26 @@ public final class MoveInCommand {
         }
     }
 
-    /** The customers without a wallet. Of a long table, only those remain that the wallet service has called erased. */
+    /**
+     * The customers without a wallet. Of a long table, only those remain that look alike, or that the wallet service has
+     * called erased or ambiguous.
+     */
     private List<String> maybeErased(Asset asset, RensaWallet issuer, Sending sending) {
         List<String> missing = customers.keySet().stream()
                 .filter(reference -> !wallets.containsKey(reference))
                 .toList();
-        return missing.size() <= CHECKED_AT_ONCE
-                ? missing
-                : missing.stream()
-                        .gather(Gatherers.windowFixed(CHECKED_AT_ONCE))
-                        .map(some -> check(JsonObject.EMPTY, some, asset, issuer, sending))
-                        .flatMap(answer -> answer.list("erased", each -> each.text("reference")).stream())
-                        .toList();
+        if (missing.size() <= CHECKED_AT_ONCE) {
+            return missing;
+        }
+        Set<String> doubtful = new LinkedHashSet<>();
+        for (int from = 0; from < missing.size(); from += CHECKED_AT_ONCE) {
+            List<String> some = missing.subList(from, Math.min(from + CHECKED_AT_ONCE, missing.size()));
+            JsonObject answer = check(JsonObject.EMPTY, some, asset, issuer, sending);
+            doubtful.addAll(answer.list("erased", each -> each.text("reference")));
+            doubtful.addAll(answer.list("ambiguous", each -> each.text("reference")));
+        }
+        CustomerReferences.lookAlikes(missing).forEach(doubtful::addAll);
+        return List.copyOf(doubtful);
     }
 
     private static JsonObject check(
@@ -302,9 +330,10 @@ public final class MoveInCommand {
         PayoutTable.remark("Customers that have a wallet already", known).ifPresent(remarks::add);
         Set<String> references = new LinkedHashSet<>(customers.keySet());
         references.addAll(similar);
-        PayoutTable.remark(
-                        "Customers whose numbers look alike, but who get separate wallets",
-                        CustomerReferences.lookAlikes(references))
+        List<String> alike = CustomerReferences.lookAlikes(references).stream()
+                .map(group -> String.join(" and ", group))
+                .toList();
+        PayoutTable.remark("Customers whose numbers look alike, but who get separate wallets", alike)
                 .ifPresent(remarks::add);
         if (permitsEnrollers && !known.isEmpty()) {
             remarks.add("Enrollers can then create cards that spend from these wallets too.");

@@ -56,6 +56,11 @@ public final class NameBook {
         return ADDRESS.matcher(text).matches();
     }
 
+    /** A text without full-width characters, and with a hyphen for every dash. */
+    public static String narrow(String text) {
+        return Normalizer.normalize(text, Normalizer.Form.NFKC).replaceAll("[\\p{Pd}−ー]", "-");
+    }
+
     /** The one wallet with this reference, label or id. */
     public RensaWallet wallet(String name) {
         List<RensaWallet> found = wallets(name);
@@ -70,9 +75,24 @@ public final class NameBook {
                             + session.terminal().command("wallet list")
                             + " shows them. The explorer shows what any address has.");
         }
-        RensaWallet wallet = found.stream().findFirst().orElseThrow(() -> unknown("wallet", name, Stream.empty()));
+        RensaWallet wallet = found.stream()
+                .findFirst()
+                .or(() -> inOtherWidth(name))
+                .orElseThrow(() -> unknown("wallet", name, Stream.empty()));
         wallet.addresses().forEach(address -> names.put(address, of(wallet)));
         return wallet;
+    }
+
+    /** The wallet service finds a typed reference as it does for its page. */
+    private Optional<RensaWallet> inOtherWidth(String name) {
+        HttpCall call = HttpCall.get("wallets").query("reference", name).query("anyWidth", "true");
+        Optional<RensaWallet> found = session.rensa().connection().json(call).list("wallets", each -> each).stream()
+                .flatMap(each -> each.findText("reference").stream())
+                .filter(reference -> narrow(reference).equals(narrow(name)))
+                .findFirst()
+                .flatMap(session.rensa().wallets()::find);
+        found.ifPresent(wallet -> session.terminal().note("'" + name + "' is taken for '" + of(wallet) + "'."));
+        return found;
     }
 
     /** The address of a wallet or a contact. An address stands for itself, whatever somebody has named so. */

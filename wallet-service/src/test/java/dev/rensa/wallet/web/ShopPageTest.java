@@ -261,6 +261,24 @@ class ShopPageTest extends PageTestBase {
     }
 
     @Test
+    void shouldStopAnImportAtAnotherSpellingOfAStoredAnErasedOrAListedCustomer() {
+        openTheShop(true);
+        customer("881001");
+        customer("８８１００３");
+        for (String erased : List.of(customer("881002"), customer("８８１００５"))) {
+            when().delete("/wallets/" + erased + "/name").then().statusCode(200);
+        }
+        customer("881005");
+        String table = "{'asset':'" + points + "','withoutWallet':[%s]}";
+
+        trial("wide", table.formatted("'８８１００１','８８１００２','881003','881004','８８１００４','881006'"))
+                .body("ambiguous.other", equalTo(List.of("881001", "881002", "８８１００３", "８８１００４", "881004")));
+        trial("both", table.formatted("'８８１００５'"))
+                .body("ambiguous", empty())
+                .body("erased.reference", equalTo(List.of("８８１００５")));
+    }
+
+    @Test
     void shouldTellASpenderWhoMayChangeLimits() {
         Page page = signIn(key("spender"), "/wallets/" + WalletSteps.wallet(points) + "/settings");
 

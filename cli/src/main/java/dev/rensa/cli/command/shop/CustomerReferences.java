@@ -27,9 +27,6 @@ public final class CustomerReferences {
     private static final Pattern PLACEHOLDER = Pattern.compile(
             "(?iu)n/?a|nan|null|none|nil|undefined|unknown|true|false|なし|無し|不明|未定|未登録|[\\p{P}\\p{S}ー]+");
 
-    /** The distance from an ASCII character to its full-width form. */
-    private static final int FULL_WIDTH = 'Ａ' - 'A';
-
     /** A number with a decimal or with groups. Nobody would find the customer by it. */
     private static final Pattern FORMATTED = Pattern.compile("[0-9]+\\.00?|[0-9]{1,3}([,\u00a0\u202f][0-9]{3})+");
 
@@ -58,25 +55,19 @@ public final class CustomerReferences {
         }
     }
 
-    /** Groups such as {@code 3001 and ３００１}: references that differ only in width, case or leading zeros. */
-    public static List<String> lookAlikes(Collection<String> references) {
+    /** Groups of references that differ only in width, dashes, case or leading zeros. */
+    public static List<List<String>> lookAlikes(Collection<String> references) {
         Map<String, List<String>> groups = references.stream()
                 .collect(Collectors.groupingBy(
-                        each -> plain(each).toLowerCase(Locale.ROOT).replaceFirst("^0+(?=[0-9])", ""),
+                        each -> NameBook.narrow(each).toLowerCase(Locale.ROOT).replaceFirst("^0+(?=[0-9])", ""),
                         LinkedHashMap::new,
                         Collectors.toList()));
-        return groups.values().stream()
-                .filter(group -> group.size() > 1)
-                .map(group -> String.join(" and ", group))
-                .toList();
+        return groups.values().stream().filter(group -> group.size() > 1).toList();
     }
 
-    /** The reference of an existing wallet that is this one in the other width. */
-    public static Optional<String> inOtherWidth(String reference, WalletSession session) {
-        String narrow = plain(reference);
-        StringBuilder wide = new StringBuilder();
-        narrow.chars().forEach(each -> wide.append((char) (each > ' ' && each <= '~' ? each + FULL_WIDTH : each)));
-        return Stream.of(narrow, wide.toString())
+    /** The reference of an existing wallet that is this one in upper or in lower case. */
+    public static Optional<String> inOtherCase(String reference, WalletSession session) {
+        return Stream.of(reference.toUpperCase(Locale.ROOT), reference.toLowerCase(Locale.ROOT))
                 .filter(other -> !other.equals(reference) && other.length() <= reference.length())
                 .filter(other -> session.rensa().wallets().find(other).isPresent())
                 .findFirst();

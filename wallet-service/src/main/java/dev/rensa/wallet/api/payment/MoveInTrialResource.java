@@ -18,6 +18,7 @@ import dev.rensa.wallet.api.common.WalletInputs;
 import dev.rensa.wallet.api.common.WalletInputs.RequestKey;
 import dev.rensa.wallet.api.common.WalletLookup;
 import dev.rensa.wallet.api.wallet.CustomerDesk;
+import dev.rensa.wallet.key.TypedReference;
 import dev.rensa.wallet.key.Wallet;
 import dev.rensa.wallet.key.WalletQuery;
 import dev.rensa.wallet.key.Wallets;
@@ -70,6 +71,9 @@ public class MoveInTrialResource {
     /** Concurrent calls to a node, enough to hide network latency. */
     private static final int MAX_AT_ONCE = 16;
 
+    /** The command line names so many wrong lines. */
+    private static final int MAX_AMBIGUOUS = 20;
+
     private final WalletLookup lookup;
     private final Wallets wallets;
     private final CustomerDesk customers;
@@ -119,10 +123,18 @@ public class MoveInTrialResource {
      * @param defaultLastDay of the lines without one of their own, if there are any
      * @param frozen the customers whose lines would end unpaid
      * @param erased the customers who must get no wallet
+     * @param ambiguous some new references that may mean another customer. If there are any, nothing else was checked
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record MoveInTrial(
-            boolean repeated, @Nullable String defaultLastDay, List<String> frozen, List<ErasedCustomer> erased) {}
+            boolean repeated,
+            @Nullable String defaultLastDay,
+            List<String> frozen,
+            List<ErasedCustomer> erased,
+            List<AmbiguousReference> ambiguous) {}
+
+    /** A new reference, and its other spelling in the table, or of a wallet that is stored or was erased. */
+    public record AmbiguousReference(String reference, String other) {}
 
     /** A customer of the table who was erased. It has an address if an earlier run has paid that. */
     @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -149,13 +161,17 @@ public class MoveInTrialResource {
                 .map(line -> Objects.requireNonNull(line.recipient()))
                 .toList();
         List<String> others = body.withoutWallet();
+        List<AmbiguousReference> ambiguous = others == null ? List.of() : ambiguousAmong(others);
+        if (!ambiguous.isEmpty()) {
+            return new MoveInTrial(false, null, List.of(), List.of(), ambiguous);
+        }
         Set<String> vacant = others == null ? Set.of() : vacantAmong(others);
         Map<String, PublicKey> former = others == null || given.isEmpty()
                 ? Map.of()
                 : customers.erasedAndPaid(WalletLookup.account(issuer, account), key, references, vacant);
         List<ErasedCustomer> erased = erased(references, vacant, former);
         if (given.isEmpty()) {
-            return new MoveInTrial(false, null, List.of(), erased);
+            return new MoveInTrial(false, null, List.of(), erased, List.of());
         }
         Map<PublicKey, String> existing = new HashMap<>();
         List<String> missing = new ArrayList<>();
@@ -163,7 +179,7 @@ public class MoveInTrialResource {
         PayoutSubmitter.PreparedPayout payout = reader.payout(issuer, account, terms, lines, key, caller.actor());
         try {
             if (payouts.check(payout)) {
-                return new MoveInTrial(true, null, List.of(), erased);
+                return new MoveInTrial(true, null, List.of(), erased, List.of());
             }
         } catch (TransferRefusedException e) {
             boolean mayBeIssued = USED_UP.contains(e.document().code())
@@ -181,7 +197,7 @@ public class MoveInTrialResource {
                 .mapToObj(index -> issues.get(index).lastDay().toString())
                 .findFirst()
                 .orElse(null);
-        return new MoveInTrial(false, lastDay, frozen(terms.definition().id(), existing), erased);
+        return new MoveInTrial(false, lastDay, frozen(terms.definition().id(), existing), erased, List.of());
     }
 
     private static List<PaymentBodies.NewTransfer> linesOf(NewMoveIn body) {
@@ -197,8 +213,21 @@ public class MoveInTrialResource {
         return lines;
     }
 
-    private Set<String> vacantAmong(List<String> references) {
+    private List<AmbiguousReference> ambiguousAmong(List<String> references) {
         PayoutReader.requireFewEnough(references.size());
+        Map<String, List<String>> alike =
+                references.stream().collect(Collectors.groupingBy(each -> new TypedReference(each).plain()));
+        return references.stream()
+                .flatMap(each -> {
+                    List<String> inTable = alike.getOrDefault(new TypedReference(each).plain(), List.of());
+                    return customers.otherSpelling(each, inTable).stream()
+                            .map(other -> new AmbiguousReference(each, other));
+                })
+                .limit(MAX_AMBIGUOUS)
+                .toList();
+    }
+
+    private Set<String> vacantAmong(List<String> references) {
         return references.stream().filter(customers::isVacant).collect(Collectors.toCollection(LinkedHashSet::new));
     }
 

@@ -9,6 +9,7 @@ import dev.rensa.wallet.key.WalletName;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /** The wallets of customers. They share their routes with other wallets, and the shop keeps them. */
@@ -34,6 +35,13 @@ public interface CustomerDesk {
 
     /** Whether a wallet with this reference was erased, and no wallet has the reference since. */
     boolean isVacant(String reference);
+
+    /**
+     * Another spelling of a new reference, which a stored or an erased wallet has, or else another line of an import.
+     *
+     * @param inTable the import's references with the same plain spelling
+     */
+    Optional<String> otherSpelling(String reference, List<String> inTable);
 
     /**
      * The accounts of the erased customers whom an earlier run of an import has paid, by their references.

@@ -100,6 +100,11 @@ final class Enrolments implements CustomerDesk {
     }
 
     @Override
+    public Optional<String> otherSpelling(String reference, List<String> inTable) {
+        return erased.otherSpelling(reference, inTable);
+    }
+
+    @Override
     public Map<String, PublicKey> erasedAndPaid(
             Account issuer, String idempotencyKey, List<String> lines, Set<String> vacant) {
         return erased.paidBy(issuer, idempotencyKey, lines, vacant);

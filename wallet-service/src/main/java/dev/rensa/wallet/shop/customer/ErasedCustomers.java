@@ -6,6 +6,7 @@ import dev.rensa.protocol.transaction.AssetOperation.Issue;
 import dev.rensa.protocol.transaction.AssetTransaction;
 import dev.rensa.service.database.Sql;
 import dev.rensa.wallet.key.Account;
+import dev.rensa.wallet.key.TypedReference;
 import dev.rensa.wallet.key.WalletName;
 import dev.rensa.wallet.key.WalletQuery;
 import dev.rensa.wallet.key.Wallets;
@@ -24,6 +25,7 @@ import jakarta.inject.Singleton;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -81,10 +83,52 @@ public final class ErasedCustomers {
      */
     public boolean isVacant(String reference) {
         return wallets.list(WalletQuery.ofReference(reference)).isEmpty()
-                && (Stream.of(Customers.Origin.values())
-                                .anyMatch(origin -> wallets.isErased(wallets.idOf(path(origin, 0, reference))))
-                        || !others.erasedAccounts(reference).isEmpty())
+                && wasErased(reference)
                 && !customers.hasLostOwner(reference);
+    }
+
+    /**
+     * Another spelling of a new reference, which a stored or an erased wallet has, or else another line of the table. A
+     * reference that has or had a wallet is not new, so customers with both spellings can be moved in again.
+     *
+     * @param inTable the table's references with the same plain spelling
+     */
+    public Optional<String> otherSpelling(String reference, List<String> inTable) {
+        TypedReference typed = new TypedReference(reference);
+        List<String> stored = wallets.spellingsOf(typed);
+        if (stored.contains(reference)) {
+            return Optional.empty();
+        }
+        return stored.stream()
+                .findFirst()
+                .or(() -> erasedSpelling(typed))
+                .or(() ->
+                        inTable.stream().filter(each -> !each.equals(reference)).findFirst())
+                .filter(_ -> !wasErased(reference) && !customers.hasLostOwner(reference));
+    }
+
+    /** A wallet with recovery words costs the derivation of keys, so only one spelling is tried for that kind. */
+    private Optional<String> erasedSpelling(TypedReference reference) {
+        if (!wallets.hasErased()) {
+            return Optional.empty();
+        }
+        String plain = reference.plain();
+        String otherWidth = plain.equals(reference.typed()) ? reference.wide() : plain;
+        Stream<String> cases = Stream.of(plain.toUpperCase(Locale.ROOT), plain.toLowerCase(Locale.ROOT));
+        return Stream.concat(reference.spellings().stream(), cases)
+                .distinct()
+                .filter(each -> !each.equals(reference.typed()))
+                .filter(each -> each.equals(otherWidth) ? wasErased(each) : wasErasedCustomer(each))
+                .findFirst();
+    }
+
+    private boolean wasErased(String reference) {
+        return wasErasedCustomer(reference) || !others.erasedAccounts(reference).isEmpty();
+    }
+
+    private boolean wasErasedCustomer(String reference) {
+        return Stream.of(Customers.Origin.values())
+                .anyMatch(origin -> wallets.isErased(wallets.idOf(path(origin, 0, reference))));
     }
 
     /**
