@@ -6,7 +6,7 @@ import { exact } from "../wallet/money.js";
 import { answerView } from "./answer.js";
 import { dayOf } from "./day.js";
 import { refundView, saleView } from "./entry.js";
-import { begin, cancelRequest, hasEnded, stepsOf } from "./requests.js";
+import { begin, cancelRequest, hasEnded, isOf, stepsOf, unfinished } from "./requests.js";
 import { Scanner } from "./scanner.js";
 import { forget } from "./storage.js";
 import { waitingView } from "./waiting.js";
@@ -26,6 +26,9 @@ export class Counter {
 
   /** The ids of cancellations that the wallet has not confirmed. */
   #undelivered = new Set();
+
+  /** The ids of requests that the wallet has answered, so that nothing is left to send. */
+  #answered = new Set();
 
   /** A new tab continues the open sales of the others, so the tabs tell each other what they cancel. */
   #tabs = new BroadcastChannel("rensa.till-cancellations");
@@ -50,6 +53,22 @@ export class Counter {
     const timer = setInterval(refresh, REFRESH_MILLIS);
     signal.addEventListener("abort", () => clearInterval(timer));
     document.addEventListener("visibilitychange", refresh, { signal });
+    addEventListener("beforeunload", (event) => this.#owesCustomer() && event.preventDefault(), { signal });
+  }
+
+  /** What signing out would leave unsent, in words. The stored requests include those of other tabs. */
+  async warning() {
+    const open = (await unfinished(this.#till)).filter(({ id }) => !this.#answered.has(id));
+    const cancellations = open.filter(({ cancel }) => cancel).length;
+    const others = open.length - cancellations;
+    const warnings = [cancellations > 0 && say("tillUndelivered", cancellations), others > 0 && say("tillUnanswered", others)];
+    return warnings.filter(Boolean).join(" ");
+  }
+
+  /** Whether a cancellation or a refund has no answer yet. */
+  #owesCustomer() {
+    const { request } = this.#view;
+    return this.#undelivered.size > 0 || Boolean(request?.refund && !this.#answered.has(request.id));
   }
 
   asset() {
@@ -141,16 +160,19 @@ export class Counter {
 
   /** This tab sends the cancellation too, because the other one may be closed first. */
   #cancelledElsewhere(cancellation) {
+    if (!isOf(this.#till, cancellation)) {
+      return;
+    }
     const isItsSale = (request) => request?.id === cancellation.order;
     this.#earlier = this.#earlier.filter((request) => !isItsSale(request));
+    const view = answerView(cancellation, !isItsSale(this.#view.request), this);
     if (isItsSale(this.#view.request)) {
       // A repetition may have stored the sale again.
       forget(this.#view.request);
-      const view = answerView(cancellation, false, this);
       view.update({ state: "cancelling" });
       this.#show(view);
-      this.#follow(view, true);
     }
+    this.#follow(view, true);
   }
 
   /** A cancellation has failed out of sight, so its customer may have paid twice. */
@@ -161,8 +183,15 @@ export class Counter {
     }
   }
 
-  #countUndelivered({ id }, { state }) {
-    if (state === "cancelling") {
+  #countUndelivered({ id }, step) {
+    const { state, failure } = step;
+    // The wallet remembers a cancellation that it has confirmed, also while the till cannot reach it.
+    if (hasEnded(step) || state === "pending" || state === "absent") {
+      this.#answered.add(id);
+    } else if (!failure || failure.code) {
+      this.#answered.delete(id);
+    }
+    if (state === "cancelling" && !this.#answered.has(id)) {
       this.#undelivered.add(id);
     } else {
       this.#undelivered.delete(id);

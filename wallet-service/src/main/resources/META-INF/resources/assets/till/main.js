@@ -14,6 +14,7 @@ const signOut = document.getElementById("forget-key");
 const title = document.title;
 let key = localStorage.getItem(KEY);
 let shift = new AbortController();
+let counter;
 
 async function open() {
   const till = await get("/tills/current");
@@ -22,7 +23,7 @@ async function open() {
   });
   localStorage.setItem(KEY, key);
   const { signal } = (shift = new AbortController());
-  const counter = new Counter(till, (failure) => signal.aborted || askForKey(failure), signal);
+  counter = new Counter(till, (failure) => signal.aborted || askForKey(failure), signal);
   document.title = `${till.shopName} · ${till.name}`;
   signOut.hidden = false;
   content.replaceChildren(counter.root);
@@ -70,7 +71,7 @@ async function start() {
 takeKeyFrom(() => key);
 offerThemes();
 signOut.addEventListener("click", async () => {
-  const warning = content.querySelector("[data-part=undelivered]:not([hidden])")?.textContent;
+  const warning = await counter.warning().catch(() => say("tillStorageClosed"));
   if (await ask(say("tillSignOutAsk"), warning || say("tillSignOutHelp"), say("forgetKey"))) {
     askForKey();
   }

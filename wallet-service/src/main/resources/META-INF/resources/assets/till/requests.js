@@ -47,7 +47,11 @@ export function begin(till, request) {
 
 /** The requests of this till whose end the cashier has not confirmed, the oldest first. */
 export async function unfinished(till) {
-  return (await kept()).filter((request) => request.till === nameOf(till));
+  return (await kept()).filter((request) => isOf(till, request));
+}
+
+export function isOf(till, request) {
+  return request.till === nameOf(till);
 }
 
 /**

@@ -327,6 +327,58 @@ class ShopPageTest extends PageTestBase {
     }
 
     @Test
+    void shouldWarnOfACancellationOfAnotherTabAndSendIt() {
+        openTheShop(true);
+        Page first = openTheTill();
+        Page second = open("en", ColorScheme.LIGHT, DESKTOP);
+        tills.add(second);
+        second.navigate("/till");
+        assertThat(second.locator(".waiting")).isVisible();
+        second.route("**/refunds", Route::abort);
+        first.route(Pattern.compile("/sales/"), Route::abort);
+        first.route("**/sales", route -> {
+            route.fetch();
+            route.abort();
+        });
+        first.keyboard().type(card.getString("code") + "\n");
+        first.getByLabel("Spend").fill("40");
+        button(first, "Charge 40 " + points).click();
+        assertThat(first.locator(".answer h2")).hasText("No answer yet");
+        button(first, "Cancel the sale").click();
+        assertThat(first.locator("[data-part=undelivered]")).isVisible();
+        first.close();
+
+        button(second, "Sign out").click();
+        assertThat(second.getByRole(AriaRole.DIALOG)).containsText("1 cancellation is not confirmed yet");
+        second.keyboard().press("Escape");
+        assertThat(second.locator("[data-part=undelivered]")).isVisible();
+        second.unroute("**/refunds");
+
+        assertThat(second.locator("[data-part=undelivered]")).isHidden();
+        when().get("/sales?shop=" + shop + "&asset=" + points).then().body("sales[0].refunded.amount", equalTo(40));
+        expectConsoleError("Failed to load resource");
+    }
+
+    @Test
+    void shouldWarnOfAnUnsentRefundBeforeTheTillSignsOut() {
+        openTheShop(true);
+        sell("lunch", "'quantity':'20'");
+        Page till = openTheTill();
+        till.route("**/refunds", Route::abort);
+        till.locator(".sales li").getByRole(AriaRole.BUTTON).click();
+        button(till, "Undo the sale").click();
+        assertThat(till.locator(".answer h2")).hasText("No answer yet");
+
+        button(till, "Sign out").click();
+
+        assertThat(till.getByRole(AriaRole.DIALOG)).containsText("1 sale or refund has no confirmed result");
+        till.keyboard().press("Escape");
+        till.unroute("**/refunds");
+        button(till, "Next customer").click();
+        expectConsoleError("Failed to load resource");
+    }
+
+    @Test
     void shouldExplainTheDateAndTheTotalsOfADay() {
         openTheShop(true);
         sell("lunch", "'quantity':'20'");
