@@ -1,12 +1,15 @@
 // The cards of a wallet, and signing up a customer.
 import { imageOf } from "../card/texts.js";
 import { call, get, post } from "./api.js";
+import { createSecret, endAttempt } from "./attempts.js";
 import { announce, ask, copy, copyText, fillList, say, setOptional, setText, timeText } from "./dom.js";
 import { clicks, submits } from "./forms.js";
 import { labelOf } from "./names.js";
 import { addressOf } from "./place.js";
 import { findByReference } from "./references.js";
 import { showUntilDone } from "./secret.js";
+
+const SIGN_UP = "rensa.sign-up";
 
 export async function cardsView(id) {
   const path = `/wallets/${encodeURIComponent(id)}`;
@@ -20,18 +23,30 @@ export async function cardsView(id) {
     parts.lost.hidden = cards.every((card) => card.revokedAtMillis);
     fillList(parts.list, cards, (card) => card.id, (card) => makeItem(card, path, parts, refresh), fillItem);
   };
-  const issue = async (route) => {
-    await showCard(await post(route), wallet.label);
+  const issue = async (isLost) => {
+    const card = await createCard(`${path}/cards`, isLost);
+    if (card) {
+      await showCard(card, wallet.label);
+    }
     await refresh();
   };
-  clicks(parts.add, parts.error, () => issue(`${path}/cards`));
+  clicks(parts.add, parts.error, () => issue(false));
   clicks(parts.lost, parts.error, async () => {
     if (await ask(say("cardLostAsk", wallet.label), say("cardLostHelp"), say("cardLost"))) {
-      await issue(`${path}/cards/lost`);
+      await issue(true);
     }
   });
   await refresh();
   return { root: parts.root, refresh };
+}
+
+/** Nothing if the reader has declined. A replacement revokes all cards, so it can simply be repeated. */
+async function createCard(path, isLost) {
+  if (isLost) {
+    endAttempt(path);
+    return post(`${path}/lost`);
+  }
+  return createSecret(path, path, (await get(path)).cards, () => post(path));
 }
 
 function makeItem(card, path, parts, refresh) {
@@ -58,38 +73,59 @@ function fillItem(item, { createdAtMillis, revokedAtMillis }) {
 /** Creates a wallet with a card. It makes only calls that an enroller may make. */
 export function customerView() {
   const parts = copy("view-customer");
-  // A retry after a failed card must not create a second wallet.
-  let wallet = null;
-  // The same holds after a lost answer, so the made-up reference stays until the form changes.
-  let madeUp = null;
-  const forget = () => {
-    wallet = null;
-    madeUp = null;
+  const showUnfinished = () => {
+    const unfinished = unfinishedSignUp();
+    setOptional(parts.unfinished, unfinished && say("customerUnfinished", unfinished.label, unfinished.reference));
   };
-  parts.form.addEventListener("input", forget);
-  submits(parts.form, parts.error, async () => {
-    const label = parts.label.value.trim();
-    if (!label) {
-      throw new Error(say("nameMissing"));
-    }
-    const given = parts.reference.value.trim();
-    if (parts.lost.checked && !given) {
-      throw new Error(say("customerNumberMissing"));
-    }
-    madeUp ??= newReference();
-    wallet ??= await signUp(label, given || madeUp, parts.lost.checked);
-    if (wallet.returned && !(await ask(say("customerReturnedAsk"), say("customerReturnedHelp"), say("customerCreate")))) {
-      return;
-    }
-    const cards = `/wallets/${encodeURIComponent(wallet.id)}/cards`;
-    if (parts.lost.checked && !wallet.returned && (await get(cards)).cards.length === 0) {
-      throw new Error(say("customerWithoutCard"));
-    }
-    await showCard(await post(parts.lost.checked ? `${cards}/lost` : cards), `${label} (${wallet.reference})`);
-    forget();
-    parts.form.reset();
-  });
+  const { label = "", given = "" } = unfinishedSignUp() ?? {};
+  parts.label.value = label;
+  parts.reference.value = given;
+  showUnfinished();
+  submits(parts.form, parts.error, () => serve(parts).finally(showUnfinished));
   return { root: parts.root };
+}
+
+/** The sign-up that may have stored a customer, but has shown no card. */
+function unfinishedSignUp() {
+  return JSON.parse(sessionStorage.getItem(SIGN_UP));
+}
+
+async function serve(parts) {
+  const [label, given, isLost] = [parts.label.value.trim(), parts.reference.value.trim(), parts.lost.checked];
+  if (!label) {
+    throw new Error(say("nameMissing"));
+  }
+  if (isLost && !given) {
+    throw new Error(say("customerNumberMissing"));
+  }
+  // A repetition must not create a second wallet, so a made-up reference stays until the card is shown.
+  const earlier = unfinishedSignUp();
+  const isRepeated = earlier?.label === label && earlier.given === given;
+  const reference = isRepeated ? earlier.reference : given || newReference();
+  sessionStorage.removeItem(SIGN_UP);
+  if (!isLost) {
+    sessionStorage.setItem(SIGN_UP, JSON.stringify({ label, given, reference }));
+  }
+  const wallet = await signUp(label, reference, isLost).catch((failure) => {
+    if (!failure.unsure && !isRepeated) {
+      sessionStorage.removeItem(SIGN_UP);
+    }
+    throw failure;
+  });
+  if (wallet.returned && !(await ask(say("customerReturnedAsk"), say("customerReturnedHelp"), say("customerCreate")))) {
+    sessionStorage.removeItem(SIGN_UP);
+    return;
+  }
+  const cards = `/wallets/${encodeURIComponent(wallet.id)}/cards`;
+  if (isLost && !wallet.returned && (await get(cards)).cards.length === 0) {
+    throw new Error(say("customerWithoutCard"));
+  }
+  const card = await createCard(cards, isLost);
+  if (card) {
+    sessionStorage.removeItem(SIGN_UP);
+    await showCard(card, `${label} (${wallet.reference})`);
+    parts.form.reset();
+  }
 }
 
 /** Finds or creates the customer. A lost card creates nobody, because its reference may be mistyped. */

@@ -1,6 +1,7 @@
 // API keys: who may call, and what each may do.
 import { nameOfActor } from "./actor.js";
 import { call, explain, get, keepKey, post } from "./api.js";
+import { createSecret } from "./attempts.js";
 import { announce, ask, copy, fillList, once, say, setOptional, setText, timeText } from "./dom.js";
 import { titlesOf } from "./names.js";
 import { loadStatus, status } from "./network.js";
@@ -113,9 +114,13 @@ async function make(parts, refresh) {
   try {
     const wallets = parts.wallets.hidden ? [] : parts.picker.chosen().map(({ id }) => id);
     const till = parts.till.hidden ? {} : parts.readTill();
-    key = await post("/keys", { name, role: parts.role.value, ...(wallets.length > 0 && { wallets }), ...till });
+    const body = { name, role: parts.role.value, ...(wallets.length > 0 && { wallets }), ...till };
+    const namesakes = (await get("/keys")).keys.filter((each) => each.name === name);
+    key = await createSecret(`key ${name}`, "/keys", namesakes, () => post("/keys", body));
   } catch (failure) {
     explain(parts.error, failure);
+  }
+  if (!key) {
     return;
   }
   parts.form.reset();

@@ -3,6 +3,7 @@ import { isSignedIn } from "../session.js";
 import { call, DISTINCT_NAME, get, post, query } from "./api.js";
 import { loadHoldings } from "./asset/catalog.js";
 import { LIMITS, assetLimitsOf } from "./asset/limits.js";
+import { attempt, endAttempt, newSince } from "./attempts.js";
 import { announce, ask, copy, fillList, say, setOptional, setShort, setText } from "./dom.js";
 import { clicks, submits } from "./forms.js";
 import { amountProblem, coins, exact, parseCoins, sentence } from "./money.js";
@@ -25,7 +26,7 @@ export async function settingsView(id) {
   setOptional(parts.reference, wallet.reference && say("referenceIs", wallet.reference));
   await offerPolicy(parts, path, policy);
   clicks(parts.add, parts.accountsError, async () => {
-    await post(`${path}/accounts`);
+    await addAccount(path);
     showWallet(parts, await get(path), path);
     announce(say("accountAdded"));
   });
@@ -35,6 +36,17 @@ export async function settingsView(id) {
   });
   clicks(parts.erase, parts.eraseError, () => erase(path));
   return { root: parts.root };
+}
+
+/** An attempt without an answer may have added the account already. */
+async function addAccount(path) {
+  const accounts = `${path}/accounts`;
+  const indexes = (await get(path)).accounts.map(({ index }) => index);
+  if (newSince(accounts, indexes).length > 0) {
+    endAttempt(accounts);
+  } else {
+    await attempt(accounts, indexes, () => post(accounts));
+  }
 }
 
 async function erase(path) {

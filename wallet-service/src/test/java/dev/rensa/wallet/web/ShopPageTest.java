@@ -39,6 +39,7 @@ import java.util.List;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
@@ -194,6 +195,62 @@ class ShopPageTest extends PageTestBase {
             database.update("DELETE FROM restore_review");
             review.refresh();
         }
+        expectConsoleError("Failed to load resource");
+    }
+
+    @Test
+    void shouldFinishOneSignUpWithOneValidCardAfterLostAnswersAndAReload() {
+        Page desk = signIn(key("enroller"), "/new/customer");
+        loseOneAnswer(desk, "customer=true");
+        loseOneAnswer(desk, "/cards");
+        desk.locator("#customer-label").fill("Lost " + points);
+        button(desk, "Create the card").click();
+        assertThat(desk.locator("form [data-part=error]")).not().isEmpty();
+
+        desk.reload();
+        assertThat(desk.locator("[data-part=unfinished]")).containsText("The sign-up of Lost " + points);
+        button(desk, "Create the card").click();
+        assertThat(desk.locator("form [data-part=error]")).not().isEmpty();
+        button(desk, "Create the card").click();
+        button(desk, "Revoke and replace").click();
+
+        assertThat(desk.locator("dialog.new-card")).isVisible();
+        ValidatableResponse named =
+                given().queryParam("label", "Lost " + points).get("/wallets").then();
+        String customer = named.body("wallets", hasSize(1)).extract().path("wallets[0].id");
+        cardsOf(customer).body("cards.findAll { !it.revokedAtMillis }", hasSize(1));
+        expectConsoleError("Failed to load resource");
+    }
+
+    @Test
+    void shouldKeepOneValidKeyAfterALostAnswer() {
+        Page office = signIn(GuardedSettings.ADMIN_KEY, "/keys");
+        loseOneAnswer(office, "/keys");
+        office.getByLabel("Key name").fill(points);
+        office.getByLabel("Key name").press("Enter");
+        assertThat(office.getByText("did not respond")).isVisible();
+
+        office.getByLabel("Key name").press("Enter");
+        button(office, "Revoke and replace").click();
+
+        assertThat(office.locator("dialog [data-part=secret]")).isVisible();
+        String valid = "keys.findAll { it.name == '" + points + "' && !it.revokedAtMillis }";
+        when().get("/keys").then().body(valid, hasSize(1));
+        expectConsoleError("Failed to load resource");
+    }
+
+    @Test
+    void shouldAddOneAccountAfterALostAnswer() {
+        String wallet = "/wallets/" + WalletSteps.wallet(points);
+        Page office = signIn(GuardedSettings.ADMIN_KEY, wallet + "/settings");
+        loseOneAnswer(office, "/accounts");
+        button(office, "Add an account").click();
+        assertThat(office.locator("[data-part=accountsError]")).not().isEmpty();
+
+        button(office, "Add an account").click();
+
+        assertThat(office.locator("#said")).hasText("Account added.");
+        when().get(wallet).then().body("accounts", hasSize(2));
         expectConsoleError("Failed to load resource");
     }
 
@@ -435,6 +492,19 @@ class ShopPageTest extends PageTestBase {
         assertThat(till.locator(".answer h2")).hasText("Paid");
         button(till, "Next customer").click();
         expectConsoleError("Failed to load resource");
+    }
+
+    /** The next POST to such a URL arrives, but its answer does not. */
+    private static void loseOneAnswer(Page page, String end) {
+        AtomicBoolean isLost = new AtomicBoolean();
+        page.route(url -> url.endsWith(end), route -> {
+            if (route.request().method().equals("POST") && !isLost.getAndSet(true)) {
+                route.fetch();
+                route.abort();
+            } else {
+                route.resume();
+            }
+        });
     }
 
     private static void changeDays(Page till, UnaryOperator<String> change) {
