@@ -27,6 +27,9 @@ export function hasSpeeds(fees, memo) {
 
 /** How long a payment with this fee probably needs to become final, in words. */
 export function timeFor(fees, fee, memo) {
+  if (status().standstill) {
+    return say("timeStandstill");
+  }
   const met = fees.rates.find((rate) => feeFor(fees, rate.urgency, memo) <= fee);
   const confirmingMillis = (status().confirmations - 1) * fees.spacingMillis;
   return say(met ? "timeAbout" : "timeOver", duration((met ?? fees.rates.at(-1)).expectedMillis + confirmingMillis));

@@ -9,7 +9,7 @@ import { clicks } from "./forms.js";
 import { holdTitleOf } from "./hold/operations.js";
 import { amountProblem, parseCoins, sentence, show, showAll } from "./money.js";
 import { getNamed, labelOf } from "./names.js";
-import { hasAssets, hasRefunds, symbol } from "./network.js";
+import { hasAssets, hasRefunds, status, symbol } from "./network.js";
 import { confirmationsText, isOpen, isUnpaid, showState, stateName } from "./states.js";
 
 const STEPS = ["requested", "reserved", "signed", "submitted", "mined", "final"];
@@ -66,7 +66,7 @@ function showTransfer(parts, transfer) {
   const mayChange = isOpen(transfer) && transfer.state !== "mined" && transfer.kind !== "mend" && !transfer.cancelling;
   parts.actions.hidden = !mayChange;
   setText(parts.cancel, say(holdTitleOf(transfer) ? "cancelRequest" : "cancelTransfer"));
-  parts.raise.hidden = transfer.transactionId === undefined;
+  parts.raise.hidden = transfer.transactionId === undefined || Boolean(status().standstill);
   fillFacts(parts.facts, facts(transfer));
   fillList(parts.history, transfer.history, (event) => event.version, () => copy("item-event"), (item, event) => {
     setTime(item.time, event.atMillis, false);

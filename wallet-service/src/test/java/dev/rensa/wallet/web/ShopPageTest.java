@@ -336,6 +336,26 @@ class ShopPageTest extends PageTestBase {
     }
 
     @Test
+    void shouldPromiseNoTimeInAStandstill() {
+        String standstill = "{\"standstill\":{},\"obstacles\":[{\"code\":\"standstill\"}]}";
+        Page office = signIn(GuardedSettings.ADMIN_KEY, "/wallets/" + WalletSteps.wallet(points) + "/send");
+        assertThat(office.locator("[data-part=costTime]")).containsText("about");
+
+        office.route("**/status", route -> {
+            var answer = route.fetch();
+            // The later of two equal fields counts.
+            String body = answer.text().strip().replaceFirst("}$", "," + standstill.substring(1));
+            route.fulfill(new Route.FulfillOptions().setResponse(answer).setBody(body));
+        });
+        office.reload();
+
+        assertThat(office.locator("[data-obstacle=standstill]")).isVisible();
+        assertThat(office.locator("[data-part=costTime]")).hasText("unknown: the network makes no blocks");
+        office.unrouteAll();
+        expectConsoleError("Failed to load resource");
+    }
+
+    @Test
     void shouldTellASpenderWhoMayChangeLimits() {
         Page page = signIn(key("spender"), "/wallets/" + WalletSteps.wallet(points) + "/settings");
 
