@@ -50,6 +50,13 @@ async function loadEnded(count) {
   return (await Promise.all(["refused", "expired"].map(load))).flat().sort((a, b) => b.createdAtMillis - a.createdAtMillis);
 }
 
+/** The requests that have become payments, the latest decision first. The history has the older ones. */
+async function loadApproved() {
+  const { approvals } = await get(`/approvals${query({ state: "approved", asset: everything() })}`);
+  const sent = approvals.filter(({ transferId }) => transferId);
+  return sent.sort((a, b) => b.decidedAtMillis - a.decidedAtMillis).slice(0, ENDED_PER_PAGE);
+}
+
 /** Shows requests as the rows of a list. */
 export function fillRequests(list, approvals) {
   fillList(list, approvals, (approval) => approval.id, () => copy("item-transfer"), (item, approval) => {
@@ -63,13 +70,18 @@ export function fillRequests(list, approvals) {
       const isWithdrawn = identityOf(approval.decidedBy) === identityOf(approval.requestedBy);
       setText(item.state, say(isWithdrawn ? "stateWithdrawnBy" : "stateRefusedBy", nameOfActor(approval.decidedBy)));
       item.state.className = "chip bad";
+    } else if (approval.transferId) {
+      setText(item.state, say("stateApprovedBy", nameOfActor(approval.decidedBy)));
+      item.state.className = "chip good";
     } else {
       showState(item.state, { state: approval.state });
     }
-    if (["awaiting-approval", "approved"].includes(approval.state)) {
+    if (approval.transferId) {
+      item.link.href = `#/transfers/${encodeURIComponent(approval.transferId)}`;
+    } else if (["awaiting-approval", "approved"].includes(approval.state)) {
       item.link.href = "#/approvals";
     }
-    setTime(item.time, approval.createdAtMillis);
+    setTime(item.time, approval.decidedAtMillis ?? approval.createdAtMillis);
     setOptional(item.memo, [approval.transfer.memo, approval.restored && say("requestRestored")].filter(Boolean).join(" · "));
   });
 }
@@ -83,7 +95,8 @@ export async function approvalsView() {
     const loaded = await loadEnded(shown + 1);
     const ended = loaded.slice(0, shown);
     parts.older.hidden = loaded.length <= shown;
-    await learnNames([approvals, ended]);
+    const approved = await loadApproved();
+    await learnNames([approvals, ended, approved]);
     for (const approval of approvals) {
       approval.wallet = await titleOf(approval.walletId);
     }
@@ -92,6 +105,8 @@ export async function approvalsView() {
     fillList(parts.list, approvals, (approval) => approval.id, make, fillItem);
     parts.endedSection.hidden = ended.length === 0;
     fillRequests(parts.ended, ended);
+    parts.approvedSection.hidden = approved.length === 0;
+    fillRequests(parts.approved, approved);
   };
   clicks(parts.older, parts.error, () => {
     shown += ENDED_PER_PAGE;
@@ -179,8 +194,19 @@ async function decideOn(decision, item, approval, parts, refresh) {
       await post(`/approvals/${encodeURIComponent(approval.id)}/${decision}${query({ unpaid: doubtful || "", kind: kind || "" })}`);
       announce(say(done));
     } catch (failure) {
-      explain(parts.error, failure);
+      await explainDecision(parts.error, approval, failure);
     }
     await refresh();
   });
+}
+
+/** After a lost answer, or another person's decision, only the request itself tells what has become of it. */
+async function explainDecision(error, approval, failure) {
+  const mayBeDecided = failure.unsure || failure.code === "decided";
+  const now = mayBeDecided && (await get(`/approvals/${encodeURIComponent(approval.id)}`).catch(() => null));
+  if (now?.transferId || now?.state === "refused") {
+    setText(error, say(now.transferId ? "decidedApproved" : "decidedRefused", nameOfActor(now.decidedBy), detailOf(approval, false)));
+  } else {
+    explain(error, failure);
+  }
 }

@@ -54,6 +54,25 @@ class ApprovalsPageTest extends PageTestBase {
     }
 
     @Test
+    void shouldSayWhoHasApprovedARequestWhenTheAnswerIsLost() {
+        String id = request(WalletSteps.wallet("Lodger"), "rent of June", Duration.ZERO);
+        Page page = open("en", ColorScheme.LIGHT, DESKTOP);
+        page.route("**/approve", route -> {
+            approvals.approve(id, "key:owner", System.currentTimeMillis());
+            approvals.linkTransfer(id, id.replace("-", ""));
+            route.abort();
+        });
+        page.navigate("/#/approvals");
+
+        decide(page.locator(".card").filter(new Locator.FilterOptions().setHasText("of June")), "approve", "Approve");
+
+        assertThat(page.locator("main [data-part=error]")).containsText("owner has approved this request");
+        assertThat(page.locator("[data-part=approved] li").first()).containsText("rent of June");
+        assertThat(page.locator("[data-part=approved] li").first()).containsText("approved by");
+        expectConsoleError("ERR_FAILED");
+    }
+
+    @Test
     void shouldCallARequestOfEightDaysExpired() {
         String wallet = WalletSteps.wallet("Forgetful");
         request(wallet, "rent of April", Duration.ofDays(8));
