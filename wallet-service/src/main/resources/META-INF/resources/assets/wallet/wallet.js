@@ -45,9 +45,11 @@ export async function walletView(id) {
 async function countOffers(parts, path, { accounts }) {
   const counted = hasHolds() ? accounts.slice(0, MAX_COUNTED_ACCOUNTS) : [];
   const pages = await Promise.all(counted.map(({ index }) => get(`${path}/holds?direction=incoming&account=${index}`))).catch(() => []);
-  const count = pages.flatMap(({ holds, timeMillis }) => holds.filter((hold) => hold.price && hold.deadlineMillis >= timeMillis)).length;
+  const open = pages.flatMap(({ holds, timeMillis }) => holds.filter((hold) => hold.deadlineMillis >= timeMillis));
+  const offers = open.filter((hold) => hold.price).length;
   const hasMore = accounts.length > counted.length || pages.some(({ next }) => next);
-  setOptional(parts.offers, count > 0 && say("offersWaiting", `${count}${hasMore ? "+" : ""}`));
+  const text = (key, count) => (count > 0 ? say(key, `${count}${hasMore ? "+" : ""}`) : "");
+  setOptional(parts.offers, `${text("offersWaiting", offers)} ${text("holdsWaiting", open.length - offers)}`.trim());
 }
 
 function offerAssets(parts, holdings, assets) {

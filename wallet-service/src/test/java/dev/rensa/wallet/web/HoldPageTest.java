@@ -213,7 +213,7 @@ class HoldPageTest extends PageTestBase {
         Locator cards = page.locator(".card.hold");
 
         page.navigate("/#/wallets/" + inn);
-        assertThat(page.locator("[data-part=offers]")).hasText("(1 to answer)");
+        assertThat(page.locator("[data-part=offers]")).hasText("(1 to answer) (13 to take)");
         look(page, "/wallets/" + inn + "/holds", "Holds and offers", null);
         assertThat(cards).hasCount(12);
         button(page, "Next").click();

@@ -30,9 +30,9 @@ const PAGE = 12;
 
 /**
  * @param {string} id of the wallet
- * @param {string} direction
+ * @param {string} [wanted] the direction
  */
-export async function holdsView(id, direction = "incoming") {
+export async function holdsView(id, wanted) {
   requireHolds();
   const path = `/wallets/${encodeURIComponent(id)}`;
   /** @type {Parts} */
@@ -48,6 +48,7 @@ export async function holdsView(id, direction = "incoming") {
   const transferable = assets.filter(({ definition }) => definition.transferable);
   parts.asset.append(new Option(symbol(), "coins"), ...choicesOf([], transferable));
   const directions = /** @type {RadioNodeList} */ (parts.choice.elements.namedItem("direction"));
+  const direction = wanted ?? (await likelyDirection(path));
   directions.value = direction;
 
   if (direction === "outgoing" && wallet.held && wallet.accounts.length > 1) {
@@ -88,6 +89,17 @@ export async function holdsView(id, direction = "incoming") {
   clicks(parts.previous, parts.error, () => select(selection.filter, selection.cursors.slice(0, -1)));
   await refresh();
   return { root: parts.root, refresh };
+}
+
+/**
+ * Incoming, unless the first account has only outgoing holds.
+ *
+ * @param {string} path
+ */
+async function likelyDirection(path) {
+  const has = async (/** @type {string} */ direction) =>
+    (await get(`${path}/holds${query({ direction, limit: 1 })}`)).holds.length > 0;
+  return !(await has("incoming")) && (await has("outgoing")) ? "outgoing" : "incoming";
 }
 
 /**
