@@ -12,11 +12,11 @@ export function identityOf(actor) {
 }
 
 /**
- * A person's name, or else the whole actor.
+ * The name of a person or of an API key, or else the whole actor.
  *
  * @param {string} actor
  * @returns {string}
  */
 export function nameOfActor(actor) {
-  return PERSON.exec(actor)?.[2] ?? actor;
+  return PERSON.exec(actor)?.[2] ?? actor.replace(/^key:/, "");
 }

@@ -47,6 +47,7 @@ function accountsOf(wallet) {
   return wallet.accounts.map(({ index, label, address }) => ({
     name: label || index > 0 ? wallet.label + OF_ACCOUNT + (label ?? say("accountNumber", index)) : wallet.label,
     reference: wallet.reference,
+    erased: isErased(wallet),
     address,
   }));
 }
@@ -110,7 +111,7 @@ function prefixOf(text) {
 
 /** Each address of a contact or an own wallet once, with its name and its wallet's reference. */
 export function namedAddresses() {
-  return Array.from(byAddress.values(), ([first]) => first).filter((entry) => !entry.ofNetwork);
+  return Array.from(byAddress.values(), ([first]) => first).filter((entry) => !entry.ofNetwork && !entry.erased);
 }
 
 export function contactOf(name) {
@@ -123,6 +124,11 @@ export function isName(text) {
 
 export function nameOf(address) {
   return byAddress.get(address.toLowerCase())?.[0].name ?? null;
+}
+
+/** An erasure gives a wallet this label. */
+export function isErased(wallet) {
+  return wallet.label === `erased-${wallet.id}`;
 }
 
 export function labelOf(wallet) {

@@ -19,7 +19,15 @@ const NAMES = {
 
 const COLOURS = { final: "good", failed: "bad", replaced: "bad", expired: "bad" };
 
+/** Whether a block makes its payments final at once, as on a network of validators. */
+export function isFinalAtOnce() {
+  return status().confirmations === 1;
+}
+
 export function stateName(state) {
+  if (state === "mined" && isFinalAtOnce()) {
+    return say("stateInBlock");
+  }
   return NAMES[state] ? say(NAMES[state]) : state;
 }
 
@@ -61,6 +69,9 @@ export function showReceivedState(chip, payment) {
 }
 
 function depth({ confirmations }) {
+  if (isFinalAtOnce()) {
+    return stateName("mined");
+  }
   return say("stateMinedDepth", Math.min(confirmations, status().confirmations), status().confirmations);
 }
 

@@ -10,7 +10,7 @@ import { holdTitleOf } from "./hold/operations.js";
 import { amountProblem, parseCoins, sentence, show, showAll } from "./money.js";
 import { getNamed, labelOf } from "./names.js";
 import { hasAssets, hasRefunds, status, symbol } from "./network.js";
-import { confirmationsText, isOpen, isUnpaid, showState, stateName } from "./states.js";
+import { confirmationsText, isFinalAtOnce, isOpen, isUnpaid, showState, stateName } from "./states.js";
 
 const STEPS = ["requested", "reserved", "signed", "submitted", "mined", "final"];
 const EXPLANATIONS = {
@@ -118,7 +118,7 @@ function facts(transfer) {
   if (transfer.memo && memoOf(transfer)) {
     all.push([say("memo"), text(memoOf(transfer))]);
   }
-  if (transfer.confirmations !== undefined) {
+  if (transfer.confirmations !== undefined && !isFinalAtOnce()) {
     all.push([say("confirmations"), text(confirmationsText(transfer))]);
   }
   if (transfer.height !== undefined) {

@@ -68,7 +68,7 @@ class ApprovalsPageTest extends PageTestBase {
 
         assertThat(page.locator("main [data-part=error]")).containsText("owner has approved this request");
         assertThat(page.locator("[data-part=approved] li").first()).containsText("rent of June");
-        assertThat(page.locator("[data-part=approved] li").first()).containsText("approved by");
+        assertThat(page.locator("[data-part=approved] li").first()).containsText("approved by owner");
         expectConsoleError("ERR_FAILED");
     }
 
