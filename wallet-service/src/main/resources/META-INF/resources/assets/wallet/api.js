@@ -221,6 +221,6 @@ function translated(code) {
 
 function asSentence(text) {
   const begun = text.charAt(0).toUpperCase() + text.slice(1);
-  return /[.!?]$/.test(begun) ? begun : begun + ".";
+  return /[.!?。！？]$/.test(begun) ? begun : begun + ".";
 }
 

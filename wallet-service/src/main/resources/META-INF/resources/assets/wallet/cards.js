@@ -4,7 +4,7 @@ import { call, get, post } from "./api.js";
 import { createSecret, endAttempt } from "./attempts.js";
 import { announce, ask, copy, copyText, fillList, say, setOptional, setText, timeText } from "./dom.js";
 import { clicks, submits } from "./forms.js";
-import { labelOf } from "./names.js";
+import { isErased, labelOf } from "./names.js";
 import { addressOf } from "./place.js";
 import { findByReference } from "./references.js";
 import { showUntilDone } from "./secret.js";
@@ -24,6 +24,9 @@ export async function cardsView(id) {
     fillList(parts.list, cards, (card) => card.id, (card) => makeItem(card, path, parts, refresh), fillItem);
   };
   const issue = async (isLost) => {
+    if (isErased(await get(path)) && !(await ask(say("cardErasedAsk"), say("cardErasedHelp"), say("customerCreate")))) {
+      return;
+    }
     const card = await createCard(`${path}/cards`, isLost);
     if (card) {
       await showCard(card, wallet.label);

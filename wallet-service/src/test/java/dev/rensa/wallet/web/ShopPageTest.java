@@ -291,6 +291,23 @@ class ShopPageTest extends PageTestBase {
     }
 
     @Test
+    void shouldPromiseAnErasedCustomerNothingAndWarnBeforeANewCard() {
+        String erased = customer(points);
+        String link = when().post("/wallets/" + erased + "/cards").path("link");
+        when().delete("/wallets/" + erased + "/name").then().statusCode(200);
+        Page phone = open("ja", ColorScheme.LIGHT, PHONE);
+        phone.navigate("/" + link);
+        assertThat(phone.getByRole(AriaRole.ALERT)).hasText("このカードは無効になりました。お店にお問い合わせください。");
+        Page office = signIn(GuardedSettings.ADMIN_KEY, "/wallets/" + erased + "/cards");
+
+        button(office, "New card").click();
+
+        assertThat(office.getByRole(AriaRole.DIALOG)).containsText("Create a card for an erased customer?");
+        cardsOf(erased).body("cards", hasSize(1));
+        expectConsoleError("Failed to load resource");
+    }
+
+    @Test
     void shouldKeepTheAccountOfAnErasedCustomerOnlyInTheImportThatHasPaidIt() {
         openTheShop(true);
         String stays = customer(points + "-1");

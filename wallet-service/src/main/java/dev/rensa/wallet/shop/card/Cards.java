@@ -119,7 +119,7 @@ public final class Cards {
                 () -> new ProblemException(WalletProblem.UNKNOWN_CARD, "this card is not known here"));
         if (card.revokedAtMillis() != null) {
             throw new ProblemException(
-                    WalletProblem.CARD_REVOKED, "this card was revoked: the customer needs the card that replaced it");
+                    WalletProblem.CARD_REVOKED, "this card was revoked: ask whether the customer has a newer one");
         }
         return card;
     }
