@@ -175,6 +175,11 @@ async function read(path, text, choice) {
 
 async function review(form) {
   const { parts } = form;
+  if (!parts.text.value && parts.file.files.length > 0) {
+    // The file could not be read, and only another attempt tells why.
+    await readFile(form);
+    return;
+  }
   const payout = await preview(form);
   if (!payout) {
     parts.text.focus();

@@ -161,6 +161,9 @@ function confirmation(form, order) {
   parts.total.textContent = sentence(order.mon + order.fee, symbol());
   const waits = exceeded(form.policy, { amount: order.mon + order.fee, symbol: symbol() }, "approvalAbove");
   parts.time.textContent = waits ? say("afterApproval") : timeFor(form.fees, order.fee, order.memo);
+  if (waits) {
+    parts.yes.textContent = say("requestApproval");
+  }
   parts.memoRow.hidden = !order.memo;
   parts.memo.textContent = order.memo;
   return parts;

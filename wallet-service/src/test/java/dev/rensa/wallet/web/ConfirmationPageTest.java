@@ -57,6 +57,7 @@ class ConfirmationPageTest extends PageTestBase {
         part(page, "amount").press("Enter");
 
         assertThat(page.getByRole(AriaRole.DIALOG)).containsText("until another person approves");
+        assertThat(button(page, "Request approval")).isVisible();
     }
 
     @Test

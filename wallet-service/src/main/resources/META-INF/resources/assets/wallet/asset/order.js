@@ -56,8 +56,10 @@ export function orderOf(parts, place) {
     const { walletId, account, memo, operations } = order;
     const shown = operations.map((operation) => ({ ...operation, symbol: operation.asset ?? operation.definition.symbol }));
     const costs = shown.filter(({ kind }) => PAYING.includes(kind)).map(({ quantity, symbol }) => ({ amount: exact(quantity), symbol }));
-    const facts = [...order.facts, ...(await approvalFacts(walletId, costs))];
-    if (parts.form.isConnected && (await decide(confirmation({ ...order, facts }, shown)))) {
+    const approval = await approvalFacts(walletId, costs);
+    const facts = [...order.facts, ...approval];
+    const yes = approval.length > 0 ? say("requestApproval") : order.yes;
+    if (parts.form.isConnected && (await decide(confirmation({ ...order, facts, yes }, shown)))) {
       await deliver({ walletId, body: { account, memo, operations }, summary: summaryOf(shown) });
     }
   };

@@ -85,7 +85,7 @@ async function confirmation(walletId, { kind, hold, taken }) {
   const dialog = copy("dialog-order");
   setText(dialog.title, say(title));
   setText(dialog.help, say(help));
-  setText(dialog.yes, say(yes));
+  setText(dialog.yes, say(approval.length > 0 ? "requestApproval" : yes));
   fillFacts(dialog.facts, [...facts, ...memoFacts(hold), ...feeFacts(), ...approval]);
   return dialog;
 }
