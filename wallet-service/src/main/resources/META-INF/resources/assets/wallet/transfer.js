@@ -61,7 +61,12 @@ function showTransfer(parts, transfer) {
   }
   if (transfer.reasonCode) {
     parts.reason.className = `notice ${isUnpaid(transfer.state) ? "bad" : "warn"}`;
-    explainReason(parts.reason, transfer.reasonCode, transfer.reason);
+    const canceller = cancellerOf(transfer);
+    if (canceller) {
+      setText(parts.reason, say("cancelledBy", nameOfActor(canceller)));
+    } else {
+      explainReason(parts.reason, transfer.reasonCode, transfer.reason);
+    }
   }
   const mayChange = isOpen(transfer) && transfer.state !== "mined" && transfer.kind !== "mend" && !transfer.cancelling;
   parts.actions.hidden = !mayChange;
@@ -74,6 +79,12 @@ function showTransfer(parts, transfer) {
     setText(item.what, say(explanationOf(event, transfer.history[transfer.history.indexOf(event) - 1])));
     setText(item.cause, event.actor && event.actor !== "wallet" ? `${event.cause} (${nameOfActor(event.actor)})` : event.cause);
   });
+}
+
+/** Nobody can change a payment after its cancellation, so the last change by a caller is that cancellation. */
+function cancellerOf({ reasonCode, history }) {
+  const changes = history.slice(1).filter(({ actor }) => actor && actor !== "wallet");
+  return reasonCode === "cancelled" ? changes.at(-1)?.actor : undefined;
 }
 
 function explanationOf(event, before) {

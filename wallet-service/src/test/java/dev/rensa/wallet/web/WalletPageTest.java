@@ -404,6 +404,7 @@ class WalletPageTest extends PageTestBase {
             chain.mine();
             return page.locator("h1 .chip").textContent().equals("cancelled");
         });
+        assertThat(page.locator("main [data-part=reason]")).containsText("Cancelled by");
     }
 
     @Test
