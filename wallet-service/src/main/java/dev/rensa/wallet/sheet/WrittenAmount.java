@@ -130,7 +130,8 @@ public record WrittenAmount(String number, boolean inCoins) {
         boolean isMon = ofCoins && unit.equals(MON);
         if (isCoin == isMon) {
             String advice = ofCoins
-                    ? " on this network, whose coin is " + form.symbol() + ": write plain numbers in the column `coins`"
+                    ? " on this network, whose coin is " + form.symbol()
+                            + ": to pay an asset, choose it for the payout. To pay coins, write plain numbers in the column `coins`"
                     : " in a table of " + form.symbol() + ": remove the unit";
             throw Kind.UNIT.refusal(
                     "the unit `" + unit + "` of `" + cell + "` is not certain" + advice, unit, form.symbol());
