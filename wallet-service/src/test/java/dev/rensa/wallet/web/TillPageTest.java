@@ -572,7 +572,8 @@ class TillPageTest extends PageTestBase {
                         .status())
                 .isEqualTo(200);
         assertThat(hour).hasValue("5");
-        hour.selectOption("from 0:00");
+        // The wallet's clock is far from this ledger's, so a waiting sale is listed at the end of the asset's day.
+        hour.selectOption("from 9:00");
         narrow(till);
         Chromium.requireAccessible(till);
     }
