@@ -197,6 +197,7 @@ class JointApiTest {
                     .body("code", equalTo("rules-too-old"));
         } finally {
             chain.setRules(RulesVersion.NEWEST);
+            Rounds.await().until(() -> nodes.ledger().orElseThrow().rules() == RulesVersion.NEWEST);
         }
     }
 
@@ -217,7 +218,7 @@ class JointApiTest {
 
     @Test
     void shouldDeriveTheSignerFromTheRecoveryWords() {
-        String words = "legal winner thank year wave sausage worth useful legal winner thank yellow";
+        String words = "ozone drill grab fiber curtain grace pudding thank cruise elder eight picnic";
         String id = post("/wallets", Map.of("label", "Café Mori", "mnemonic", words))
                 .extract()
                 .path("id");
