@@ -37,9 +37,9 @@ export function dropKey(place) {
  * @param parts of a view with `form`, `error` and the notice `unfinished`
  * @param place where the browser keeps the request
  * @param steps `send(request, headers)` calls the API, `describe(request)` fills the notice, `done(answer)` leads on,
- *     and `payerOf(request)` gives the id of the paying wallet
+ *     and `payerOf(request)` gives the id of the paying wallet. Without it, the request cannot be given up
  */
-export function deliveryOf(parts, place, { send, describe, done, payerOf }) {
+export function deliveryOf(parts, place, { send, describe, done, payerOf = undefined }) {
   const id = own(place);
   /** The unfinished request that this view shows. */
   let shown;
@@ -97,7 +97,7 @@ export function deliveryOf(parts, place, { send, describe, done, payerOf }) {
     const request = { ...content, name: key };
     try {
       const kept = await load();
-      if (kept && (kept.name !== shown?.name || payerOf(kept) !== payerOf(request))) {
+      if (kept && (kept.name !== shown?.name || payerOf?.(kept) !== payerOf?.(request))) {
         // The person must see another tab's request first, because it may be the same payment. A key belongs to its payer.
         shown = kept;
         showUnfinished();
@@ -146,6 +146,7 @@ export function deliveryOf(parts, place, { send, describe, done, payerOf }) {
     }
   };
 
+  parts.giveUp.hidden = !payerOf;
   parts.giveUp.addEventListener("click", () => once(parts.giveUp, () => giveUp(shown)));
   parts.askAgain.addEventListener("click", () => once(parts.askAgain, () => deliver(shown)));
   parts.changeRequest.addEventListener("click", () => {
