@@ -39,7 +39,8 @@ export function dropKey(place) {
  * @param steps `send(request, headers)` calls the API, `describe(request)` fills the notice, `done(answer)` leads on,
  *     and `payerOf(request)` gives the id of the paying wallet. Without it, the request cannot be given up
  */
-export function deliveryOf(parts, place, { send, describe, done, payerOf = undefined }) {
+export function deliveryOf(parts, place, steps) {
+  const { send, describe, done, payerOf } = steps;
   const id = own(place);
   /** The unfinished request that this view shows. */
   let shown;
