@@ -25,6 +25,7 @@ class HouseRulesTest extends PackageRules {
             Map.entry("discovery", Set.of("peer")),
             Map.entry("lab", Set.of("peer")),
             Map.entry("gossip", Set.of("peer", "chain", "mempool")),
+            Map.entry("joint", Set.of("peer", "chain")),
             Map.entry("sync", Set.of("peer", "chain")),
             Map.entry("snapshot", Set.of("peer", "chain")),
             Map.entry("store", Set.of("chain")),
@@ -33,8 +34,8 @@ class HouseRulesTest extends PackageRules {
             Map.entry("setup", Set.of()),
             Map.entry("maintenance", Set.of("chain", "store", "quorum")),
             Map.entry("join", Set.of("chain", "peer", "quorum", "maintenance")),
-            Map.entry("core", Set.of("chain", "mempool", "peer", "gossip", "sync", "snapshot")),
-            Map.entry("api", Set.of("chain", "mempool", "mining", "peer", "lab", "sync", "snapshot", "core")),
+            Map.entry("core", Set.of("chain", "mempool", "peer", "gossip", "joint", "sync", "snapshot")),
+            Map.entry("api", Set.of("chain", "mempool", "mining", "peer", "lab", "sync", "snapshot", "joint", "core")),
             Map.entry(
                     "app",
                     Set.of(
@@ -50,6 +51,7 @@ class HouseRulesTest extends PackageRules {
                             "store",
                             "maintenance",
                             "join",
+                            "joint",
                             "quorum",
                             "member",
                             "setup",
@@ -63,6 +65,7 @@ class HouseRulesTest extends PackageRules {
         HOME + ".sync..",
         HOME + ".snapshot..",
         HOME + ".gossip..",
+        HOME + ".joint..",
         HOME + ".lab..",
         HOME + ".quorum..",
         HOME + ".core.."

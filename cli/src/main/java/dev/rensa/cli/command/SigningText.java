@@ -30,15 +30,26 @@ final class SigningText {
     private static final List<String> PARTIES = List.of("holder", "recipient", "shop");
 
     private static final Map<String, String> WARNINGS = Map.of(
-            "unreadable", "the wallet does not know one of its assets, so it cannot be signed",
-            "nonce-used", "a node says that its nonce is used; the wallet is looking for the outcome",
-            "other-signers", "it was proposed under other signers than the present ones",
-            "late", "its deadline has passed; decline it to free its nonce",
-            "rival", "another proposal has its nonce, and at most one of them is carried out",
-            "behind-change", "an earlier change of the signers would end it",
-            "waits", "it waits for an earlier nonce",
-            "lacks-coins", "the account has too few coins for it and the earlier proposals",
-            "repeats", "an earlier proposal does the same, and is open or was carried out within 7 days");
+            "unreadable",
+            "the wallet does not know one of its assets, so it cannot be signed",
+            "nonce-used",
+            "a node says that its nonce is used; the wallet is looking for the outcome",
+            "other-signers",
+            "it was proposed under other signers than the present ones",
+            "late",
+            "its deadline has passed; decline it to free its nonce",
+            "rival",
+            "another proposal has its nonce, and at most one of them is carried out",
+            "behind-change",
+            "an earlier change of the signers would end it",
+            "waits",
+            "it waits for an earlier nonce",
+            "lacks-coins",
+            "the account has too few coins for it and the earlier proposals",
+            "repeats",
+            "another proposal does the same, and is open or was carried out within 7 days",
+            "high-fee",
+            "its fee is higher than the network demands");
 
     private final TreasuryProposal proposal;
     private final WalletSession session;

@@ -72,7 +72,7 @@ class ManagementTest {
                 .path("paths");
 
         assertThat(paths)
-                .hasSize(56)
+                .hasSize(58)
                 .containsKeys(
                         "/chain/raw", "/transactions/{id}/proof", "/events", "/validators", "/lab/links/{nodeKey}");
         paths.forEach((path, operations) -> operations.forEach((method, operation) -> {

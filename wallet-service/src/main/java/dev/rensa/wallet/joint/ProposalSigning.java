@@ -108,6 +108,10 @@ public final class ProposalSigning {
             throw new ProblemException(
                     WalletProblem.NOT_SIGNABLE, "no other member knows this proposal: discard it instead");
         }
+        if (standing.decline().toTransaction().isPresent()) {
+            throw new ProblemException(
+                    WalletProblem.NOT_SIGNABLE, "enough signers have declined this proposal, so it is being cancelled");
+        }
         if (warnings.contains(Warning.LATE)) {
             throw new ProblemException(
                     WalletProblem.PROPOSAL_LATE,

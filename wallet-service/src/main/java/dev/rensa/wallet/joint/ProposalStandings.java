@@ -175,7 +175,7 @@ public final class ProposalStandings {
                         each -> each.draft().blank().cost().mon(),
                         Math::max));
         BigInteger sum = costs.values().stream().map(BigInteger::valueOf).reduce(BigInteger.ZERO, BigInteger::add);
-        return sum.compareTo(BigInteger.valueOf(balance)) > 0;
+        return !proposal.draft().blank().cost().isZero() && sum.compareTo(BigInteger.valueOf(balance)) > 0;
     }
 
     private static List<Action> actions(
@@ -184,6 +184,7 @@ public final class ProposalStandings {
         boolean isDead = warnings.contains(Warning.NONCE_USED) || warnings.contains(Warning.OTHER_SIGNERS);
         if (!isDead
                 && !proposal.isDecline()
+                && decline.toTransaction().isEmpty()
                 && !warnings.contains(Warning.LATE)
                 && !warnings.contains(Warning.UNREADABLE)) {
             actions.add(Action.ATTACH);

@@ -218,7 +218,7 @@ class JointApiTest {
 
     @Test
     void shouldDeriveTheSignerFromTheRecoveryWords() {
-        String words = "ozone drill grab fiber curtain grace pudding thank cruise elder eight picnic";
+        String words = "vessel ladder alter error federal sibling chat ability sun glass valve picture";
         String id = post("/wallets", Map.of("label", "Café Mori", "mnemonic", words))
                 .extract()
                 .path("id");

@@ -296,6 +296,7 @@ class TreasuryStoryTest extends Consortium {
         Path folder = Files.createDirectories(directory.resolve("restored"));
         WalletBench empty = new WalletBench(database(folder), folder, chain, List.of(node));
         empty.restore(backup, "correct horse battery staple");
+        now = Instant.now();
         JointMember restored = member(empty);
 
         assertRefused("busy", () -> restored.propose(pay(money, 20), "rent-1"));
@@ -316,6 +317,20 @@ class TreasuryStoryTest extends Consortium {
         mine(cafe);
 
         assertThat(cafe.position().policy().policy()).isEqualTo(next);
+    }
+
+    @Test
+    void shouldOfferNoSignatureOnceEnoughHaveDeclined() {
+        bank.propose(pay(Money.COINS, 60));
+        bank.propose(pay(Money.COINS, 61));
+        Hash waiting = bank.propose(pay(Money.POINTS, 1));
+        bank.decline(waiting);
+        cafe.look();
+        cafe.decline(waiting);
+        hotel.look();
+
+        assertThat(hotel.standing(waiting).warnings()).containsExactly(Warning.WAITS);
+        assertRefused("not-signable", () -> hotel.sign(waiting));
     }
 
     @Test

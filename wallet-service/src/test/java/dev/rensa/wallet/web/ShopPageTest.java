@@ -34,6 +34,9 @@ import io.restassured.response.ValidatableResponse;
 import io.restassured.specification.RequestSpecification;
 import jakarta.inject.Inject;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Executors;
@@ -492,14 +495,16 @@ class ShopPageTest extends PageTestBase {
 
     @Test
     void shouldCountDaysInTheZoneOfTheTill() {
-        // The ledger's time is the morning of New Year's Day in Tokyo, and still 31 December for the asset.
+        // The ledger's time is a morning in Tokyo, and still the day before for the asset. Other tests move it by days.
         openTheShop(true, -600);
         sell("night", "'quantity':'20'");
         Page till = openTheTill();
         Locator date = till.locator("input[data-part=day]");
         Locator span = till.locator("[data-part=zone]");
 
-        assertThat(date).hasValue("2026-01-01");
+        assertThat(date)
+                .hasValue(LocalDate.ofInstant(Instant.ofEpochMilli(chain.timeMillis()), ZoneId.of("Asia/Tokyo"))
+                        .toString());
         assertThat(till.locator(".sales li")).containsText("night");
 
         date.fill("2025-12-30");

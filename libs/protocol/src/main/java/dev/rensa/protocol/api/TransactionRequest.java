@@ -29,7 +29,10 @@ import org.jspecify.annotations.Nullable;
 // Generators call the parameters of the operation `transaction` TransactionRequest too.
 @Schema(name = "SignedTransaction")
 public record TransactionRequest(
-        @Schema(pattern = "^([0-9a-fA-F]{2}){167,423}$|^02[0-9a-fA-F]{252,}$|^0[3-7][0-9a-fA-F]{252,}$") @Nullable
+        @Schema(
+                pattern =
+                        "^([0-9a-fA-F]{2}){167,423}$|^02[0-9a-fA-F]{252,}$|^0[34][0-9a-fA-F]{252,}$|^0[5-7][0-9a-fA-F]{252,}$")
+        @Nullable
         String raw,
 
         @Schema(pattern = "^[0-9a-fA-F]{8}$") @Nullable String networkId,
