@@ -253,7 +253,7 @@ class HoldPageTest extends PageTestBase {
         look(page, "/wallets/" + inn + "/holds", "Holds and offers", null);
         link(page, "from " + bakeryName).click();
         button(page, "Accept").click();
-        button(page, "Pay and exchange").click();
+        button(page, "Request approval").click();
         assertThat(page.locator("[data-part=waiting] li")).hasCount(2);
 
         look(page, "/approvals", "Approvals", "hold-approvals-en");
