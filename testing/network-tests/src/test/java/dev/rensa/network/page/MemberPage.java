@@ -90,7 +90,7 @@ final class MemberPage {
                 "**/signatures", () -> card.getByLabel("Signature file").setInputFiles(signature));
     }
 
-    /** Opens the page anew, as a person does who returns to it. */
+    /** Opens the page again, like a returning person. */
     void reload() {
         page.reload();
     }
