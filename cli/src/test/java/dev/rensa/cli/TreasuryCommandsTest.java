@@ -3,7 +3,9 @@ package dev.rensa.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rensa.client.json.JsonObject;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -18,6 +20,8 @@ class TreasuryCommandsTest {
 
     private static final String ACCOUNT = "{'walletId':'%s','name':'reserve','address':'" + TREASURY + "'}";
 
+    private static final String CONTACTS =
+            "{'contacts':[{'name':'roastery','address':'" + SUPPLIER + "','confirmed':%s}]}";
     private static final String PROPOSAL = """
             {'digest':'%s','walletId':'w1','address':'%s','accountName':'reserve','nonce':3,'kind':'operations',
              'state':'open','fee':{'symbol':'RNS','quantity':'0'},'warnings':['rival'],'missingDeclines':2,
@@ -32,7 +36,7 @@ class TreasuryCommandsTest {
             .on("GET /joint-accounts", "{'accounts':[" + ACCOUNT.formatted("w1") + "]}")
             .on("GET /wallets/w1", "{'id':'w1','label':'cafe'}")
             .on("GET /names", "{'wallets':[]}")
-            .on("GET /contacts", "{'contacts':[{'name':'roastery','address':'" + SUPPLIER + "'}]}")
+            .on("GET /contacts", CONTACTS.formatted(true))
             .on("GET /proposals", "{'proposals':[" + PROPOSAL + "]}")
             .on("POST " + PATH + "/sign", PROPOSAL)
             .on("POST /wallets/w1/joint-accounts/" + TREASURY + "/proposals", 201, PROPOSAL);
@@ -80,6 +84,28 @@ class TreasuryCommandsTest {
     }
 
     @Test
+    void shouldRelyOnlyOnANameThatAnApproverHasConfirmed() {
+        wallet.on("GET /contacts", CONTACTS.formatted(false));
+
+        assertThat(output("proposal show " + DIGEST)).contains("(no approver has confirmed the name roastery)");
+        assertThat(run("treasury pay 1 --from reserve --to roastery --yes").err())
+                .contains("no contact that an approver");
+        assertThat(wallet.sent).isEmpty();
+
+        wallet.on("GET /contacts", CONTACTS.formatted(true));
+        assertThat(run("treasury pay 1 --from reserve --to roastery").status()).isZero();
+        assertThat(wallet.sent.getFirst().body().text("recipient")).isEqualTo(SUPPLIER);
+    }
+
+    @Test
+    void shouldTellTheOutcomeAfterTheLastSignature() {
+        String complete = PROPOSAL.replace("'missing':1", "'missing':0");
+        wallet.on("POST " + PATH + "/sign", complete).on("GET " + PATH, complete.replace("'open'", "'carried-out'"));
+
+        assertThat(output("proposal sign --yes " + DIGEST)).contains("state       carried-out");
+    }
+
+    @Test
     void shouldNotGuessTheMemberAmongSeveralWallets() {
         wallet.on(
                 "GET /joint-accounts",
@@ -87,6 +113,12 @@ class TreasuryCommandsTest {
 
         assertThat(run("treasury pay 1 --from reserve --to " + SUPPLIER).err()).contains("--wallet");
         assertThat(wallet.sent).isEmpty();
+    }
+
+    private String output(String line) {
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        CliRun.of(line, Map.of("RENSA_WALLET_URL", wallet.url()), "", out);
+        return out.toString(StandardCharsets.UTF_8);
     }
 
     private CliRun run(String line) {

@@ -19,7 +19,10 @@ public final class ContactCommands {
 
     @Command(
             name = "add",
-            description = {"Add a contact.", "It asks before it changes the address of one, unless you add --yes."},
+            description = {
+                "Add a contact. With an approver's key, this also confirms it.",
+                "It asks before it changes the address of one, unless you add --yes."
+            },
             footer = "contact add roastery rns1p… --note \"beans, monthly\"")
     static void add(
             @Parameters(index = "0", paramLabel = "NAME", description = "its name") String written,

@@ -5,10 +5,13 @@ import dev.rensa.cli.session.WalletSession;
 import dev.rensa.cli.terminal.TextTable;
 import dev.rensa.cli.terminal.UserFiles;
 import dev.rensa.client.TreasuryDesk;
+import dev.rensa.client.json.JsonObject;
 import dev.rensa.client.view.TreasuryProposal;
 import dev.rensa.client.view.TreasurySigner;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -23,6 +26,9 @@ public final class SigningCommands {
     private static final String ASKS = "It shows the proposal and asks first, unless you add --yes.";
     private static final String DECLINE = "for the proposal's cancellation";
     private static final int MAX_SIGNATURE_BYTES = 6_000;
+
+    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration PAUSE = Duration.ofMillis(250);
 
     private SigningCommands() {}
 
@@ -88,7 +94,7 @@ public final class SigningCommands {
         TreasuryProposal proposal = choice.toSign(digest, session);
         SigningText.requireShown(proposal);
         confirm(proposal, "Sign this? You cannot take a signature back.", session);
-        SigningText.tellState(desk(proposal, session).sign(proposal.digest()), session);
+        SigningText.tellState(outcomeOf(desk(proposal, session).sign(proposal.digest()), session), session);
     }
 
     @Command(
@@ -101,7 +107,7 @@ public final class SigningCommands {
             @Mixin WalletSession session) {
         TreasuryProposal proposal = choice.toSign(digest, session);
         confirm(proposal, "Decline this and its rivals? They can be carried out until enough have declined.", session);
-        SigningText.tellState(desk(proposal, session).decline(proposal.digest()), session);
+        SigningText.tellState(outcomeOf(desk(proposal, session).decline(proposal.digest()), session), session);
     }
 
     @Command(
@@ -116,7 +122,8 @@ public final class SigningCommands {
             @Mixin WalletSession session) {
         byte[] signature = UserFiles.read(file, MAX_SIGNATURE_BYTES, session.terminal());
         TreasuryProposal proposal = choice.proposal(digest, session);
-        SigningText.tellState(desk(proposal, session).attach(proposal.digest(), declines, signature), session);
+        SigningText.tellState(
+                outcomeOf(desk(proposal, session).attach(proposal.digest(), declines, signature), session), session);
     }
 
     @Command(
@@ -144,6 +151,29 @@ public final class SigningCommands {
         SigningText.requireShown(proposal);
         confirm(proposal, "Propose and sign this again?", session);
         SigningText.tell(desk(proposal, session).repeat(proposal.digest(), key.text()), session);
+    }
+
+    /** Waits a while for the block if a proposal or its cancellation has all signatures and its turn. */
+    private static TreasuryProposal outcomeOf(TreasuryProposal signed, WalletSession session) {
+        long end = System.nanoTime() + PATIENCE.toNanos();
+        TreasuryProposal latest = signed;
+        while (isOnItsWay(latest) && System.nanoTime() - end < 0) {
+            LockSupport.parkNanos(PAUSE.toNanos());
+            latest = desk(signed, session).proposal(signed.digest());
+        }
+        return latest;
+    }
+
+    private static boolean isOnItsWay(TreasuryProposal proposal) {
+        JsonObject json = proposal.json();
+        long missing = json.object("policy").number("missing")
+                + json.findObject("nextPolicy")
+                        .map(next -> next.number("missing"))
+                        .orElse(0L);
+        return proposal.state() == TreasuryProposal.State.OPEN
+                && (missing == 0 || json.number("missingDeclines") == 0)
+                && proposal.refusalCode().isEmpty()
+                && !proposal.warnings().contains("waits");
     }
 
     private static void confirm(TreasuryProposal proposal, String question, WalletSession session) {

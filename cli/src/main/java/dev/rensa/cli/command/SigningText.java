@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
@@ -29,27 +30,20 @@ final class SigningText {
     /** The fields of an operation that have an address. */
     private static final List<String> PARTIES = List.of("holder", "recipient", "shop");
 
-    private static final Map<String, String> WARNINGS = Map.of(
-            "unreadable",
-            "the wallet does not know one of its assets, so it cannot be signed",
-            "nonce-used",
-            "a node says that its nonce is used; the wallet is looking for the outcome",
-            "other-signers",
-            "it was proposed under other signers than the present ones",
-            "late",
-            "its deadline has passed; decline it to free its nonce",
-            "rival",
-            "another proposal has its nonce, and at most one of them is carried out",
-            "behind-change",
-            "an earlier change of the signers would end it",
-            "waits",
-            "it waits for an earlier nonce",
-            "lacks-coins",
-            "the account has too few coins for it and the earlier proposals",
-            "repeats",
-            "another proposal does the same, and is open or was carried out within 7 days",
-            "high-fee",
-            "its fee is higher than the network demands");
+    private static final Map<String, String> WARNINGS = Map.ofEntries(
+            Map.entry("unreadable", "the wallet does not know one of its assets, so it cannot be signed"),
+            Map.entry("nonce-used", "a node says that its nonce is used; the wallet is looking for the outcome"),
+            Map.entry("other-signers", "it was proposed under other signers than the present ones"),
+            Map.entry("late", "its deadline has passed; decline it to free its nonce"),
+            Map.entry("rival", "another proposal has its nonce, and at most one of them is carried out"),
+            Map.entry("behind-change", "an earlier change of the signers would end it"),
+            Map.entry("waits", "it waits for an earlier nonce"),
+            Map.entry("lacks-coins", "the account has too few coins for it and the earlier proposals"),
+            Map.entry(
+                    "lacks-assets",
+                    "the account has too little of the asset for it and the earlier proposals, or that has expired"),
+            Map.entry("repeats", "another proposal does the same, and is open or was carried out within 7 days"),
+            Map.entry("high-fee", "its fee is higher than the network demands"));
 
     private final TreasuryProposal proposal;
     private final WalletSession session;
@@ -233,11 +227,10 @@ final class SigningText {
 
     private void party(JsonObject fields, String field) {
         fields.findText(field).ifPresent(address -> {
-            String name = address.equals(proposal.address())
-                    ? "this account"
-                    : session.names().nameOf(address);
-            // An address without a name gets its own beginning.
-            add("  " + field, address + (name.endsWith("…") ? "" : " (" + name + ")"));
+            Optional<String> name = address.equals(proposal.address())
+                    ? Optional.of("this account")
+                    : session.names().nameToTrust(address);
+            add("  " + field, address + name.map(it -> " (" + it + ")").orElse(""));
         });
     }
 

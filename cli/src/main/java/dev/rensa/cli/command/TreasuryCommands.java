@@ -119,14 +119,19 @@ public final class TreasuryCommands {
                     @Nullable
                     String symbol,
             @Option(names = "--from", required = true, paramLabel = "TREASURY", description = TREASURY) String from,
-            @Option(names = "--to", required = true, paramLabel = "NAME", description = PayCommands.PARTY) String to,
+            @Option(
+                            names = "--to",
+                            required = true,
+                            paramLabel = "NAME",
+                            description = "an address, or a confirmed contact")
+                    String to,
             @Option(names = "--memo", defaultValue = "", paramLabel = "TEXT", description = PayCommands.MEMO)
                     String memo,
             @Mixin TreasuryChoice choice,
             @Mixin ProposalKey key,
             @Mixin WalletSession session) {
         Treasury treasury = choice.treasury(from, session);
-        String recipient = session.names().address(to);
+        String recipient = session.names().confirmedAddress(to);
         Quantity quantity = symbol == null || session.isCoin(symbol)
                 ? session.quantity(Coins.of(amount))
                 : WalletSession.quantity(amount, session.asset(symbol));

@@ -100,6 +100,34 @@ public final class NameBook {
         return ADDRESS.matcher(name).matches() ? name : addresses.computeIfAbsent(name, this::lookUp);
     }
 
+    /** The address for a payment that its sender signs as an approver. No spender can have changed it. */
+    public String confirmedAddress(String name) {
+        if (isAddress(name)) {
+            return name;
+        }
+        List<SavedContact> saved =
+                spellings(name).flatMap(text -> contact(text).stream()).toList();
+        if (saved.size() != 1 || !saved.getFirst().isConfirmed()) {
+            throw new CommandFailure(
+                    ExitStatus.USAGE,
+                    "unconfirmed-name",
+                    "'" + name + "' is no contact that an approver has confirmed, and spenders can change other names."
+                            + " Give the address, or confirm it with "
+                            + session.terminal().command("contact add NAME ADDRESS")
+                            + ". A key for some wallets sees no contacts.");
+        }
+        return saved.getFirst().address();
+    }
+
+    /** What an approver should read beside an address, if anything. */
+    public Optional<String> nameToTrust(String address) {
+        return contacts().stream()
+                .filter(each -> each.isConfirmed() && each.address().equals(address))
+                .map(SavedContact::name)
+                .findFirst()
+                .or(() -> findName(address).map(name -> "no approver has confirmed the name " + name));
+    }
+
     /** The wallet that has or watches an address. */
     public Optional<RensaWallet> holderOf(String address) {
         return holders(address)

@@ -171,9 +171,30 @@ public final class OutcomeReader {
         return block.height() > tip.height() || !chain.has(block);
     }
 
-    /** Whether the search for older blocks can still find a transaction. */
-    static boolean isSearching(JointAccount account, ProposalStore proposals) {
+    /** Whether the wallet knows the account's transactions since a time. It first takes one step. */
+    boolean hasReadSince(JointAccount known, long sinceMillis) {
+        var _ = step(known, false);
+        JointAccount account = accounts.find(known.id()).orElseThrow(JointAccounts::unknown);
+        return !lacksNewer(account) && !(isSearching(account) && mayLackBlocksSince(account, sinceMillis));
+    }
+
+    /** A position that is not proven is the node's own word, so it says nothing about what the wallet has read. */
+    private boolean lacksNewer(JointAccount account) {
+        JointAccount.Claim claim = account.claim();
+        AccountPosition position = AccountPosition.of(account, proposals);
+        return claim.height() > account.coverage().tip().height()
+                && claim.nextNonce() > (position.isProven() ? position.nextNonce() : 0);
+    }
+
+    private boolean isSearching(JointAccount account) {
         return !account.coverage().lacksOlder() && lacksTransactions(account, proposals);
+    }
+
+    private boolean mayLackBlocksSince(JointAccount account, long sinceMillis) {
+        return nodes.chain()
+                .flatMap(chain -> chain.block(account.coverage().from() - 1))
+                .map(newestUnread -> newestUnread.header().timestampMillis() >= sinceMillis)
+                .orElse(true);
     }
 
     /** Whether a block below the coverage has a transaction that the wallet needs, or could hide one. */

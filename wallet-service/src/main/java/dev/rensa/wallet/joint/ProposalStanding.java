@@ -41,6 +41,8 @@ public record ProposalStanding(
         WAITS,
         /** The account has too few coins for it and the earlier proposals. */
         LACKS_COINS,
+        /** It takes more from a lot than the earlier proposals leave, or the lot has expired. */
+        LACKS_ASSETS,
         /** A proposal with another nonce does the same, and is open or was carried out lately. */
         REPEATS,
         /** Its fee is higher than the network demands. */

@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
 public final class ProposalStandings {
 
     /** A payment that was carried out within this time makes an equal proposal suspect. */
-    private static final Duration LATELY = Duration.ofDays(7);
+    static final Duration LATELY = Duration.ofDays(7);
 
     private final JointAccountStore accounts;
     private final ProposalStore proposals;
@@ -45,7 +45,8 @@ public final class ProposalStandings {
     private final Clock clock;
 
     /** What the standings of one account's proposals depend on. */
-    private record Context(JointAccount account, AccountPosition position, List<StoredProposal> open) {}
+    private record Context(
+            JointAccount account, AccountPosition position, List<StoredProposal> open, AssetCover cover) {}
 
     public ProposalStandings(
             JointAccountStore accounts, ProposalStore proposals, Nodes nodes, Assets assets, Clock clock) {
@@ -91,7 +92,7 @@ public final class ProposalStandings {
     }
 
     private Context context(JointAccount account) {
-        return new Context(account, position(account), proposals.open(account));
+        return new Context(account, position(account), proposals.open(account), new AssetCover(account.key(), assets));
     }
 
     private ProposalStanding of(StoredProposal proposal, Context context) {
@@ -145,6 +146,8 @@ public final class ProposalStandings {
                 proposal.nonce() > next,
                 Warning.LACKS_COINS,
                 lacksCoins(proposal, earlier, account.claim().balance()),
+                Warning.LACKS_ASSETS,
+                context.cover().lacks(proposal, earlier),
                 Warning.REPEATS,
                 !proposal.draft().blank().isCancellation()
                         && recentTwins(account, proposal.draft()).stream()

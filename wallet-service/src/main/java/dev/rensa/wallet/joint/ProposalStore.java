@@ -107,19 +107,16 @@ public final class ProposalStore {
                 MAX_TWINS);
     }
 
-    /** A proposal, seen or ended in a period, that does the same as a draft, may be or get paid, and belongs to no known request. */
-    Optional<Hash> unrequestedTwin(JointAccount account, JointDraft draft, long fromMillis, long untilMillis) {
+    /** A proposal that does the same as a draft, is open or may have been paid since a time, and has no known request. */
+    Optional<Hash> unrequestedTwin(JointAccount account, JointDraft draft, long sinceMillis) {
         return database.first(
                 "SELECT digest FROM joint_proposal WHERE joint_id = ? AND terms = ?"
-                        + " AND (seen_at BETWEEN ? AND ? OR ended_at BETWEEN ? AND ?) AND NOT "
-                        + UNPAID + " AND digest NOT IN (SELECT digest FROM joint_request WHERE joint_id = ?) LIMIT 1",
+                        + " AND (state = 'open' OR ended_at >= ?) AND NOT " + UNPAID
+                        + " AND digest NOT IN (SELECT digest FROM joint_request WHERE joint_id = ?) LIMIT 1",
                 row -> Hash.of(row.getBytes(1)),
                 account.id(),
                 Drafts.terms(draft),
-                fromMillis,
-                untilMillis,
-                fromMillis,
-                untilMillis,
+                sinceMillis,
                 account.id());
     }
 

@@ -39,7 +39,7 @@ public final class Proposer {
     private final AccountEditor editor;
     private final QueueExchange exchange;
     private final ProposalStandings standings;
-    private final LostRequests lost;
+    private final RepeatedPayments repeated;
     private final Wallets wallets;
     private final Nodes nodes;
     private final Assets assets;
@@ -67,7 +67,7 @@ public final class Proposer {
             AccountEditor editor,
             QueueExchange exchange,
             ProposalStandings standings,
-            LostRequests lost,
+            RepeatedPayments repeated,
             Wallets wallets,
             Nodes nodes,
             Assets assets,
@@ -78,7 +78,7 @@ public final class Proposer {
         this.editor = editor;
         this.exchange = exchange;
         this.standings = standings;
-        this.lost = lost;
+        this.repeated = repeated;
         this.wallets = wallets;
         this.nodes = nodes;
         this.assets = assets;
@@ -117,6 +117,9 @@ public final class Proposer {
         }
         Drafting drafting = new Drafting(intent, account.key(), nodes.requireNetwork(), assets);
         var _ = exchange.pull(account);
+        if (mayRepeatPayment(request, intent)) {
+            repeated.catchUp(account);
+        }
         Proposed proposed = editor.get(
                 account,
                 edit -> earlier(account, request).orElseGet(() -> {
@@ -131,8 +134,8 @@ public final class Proposer {
         JointAccount account = edit.account();
         AccountPosition position = AccountPosition.of(account, proposals);
         JointDraft draft = drafting.draft(account, position, proposals.open(account));
-        if (request.key() != null) {
-            lost.check(account, position, draft);
+        if (mayRepeatPayment(request, intent)) {
+            repeated.check(account, draft);
         }
         JointProposal proposal = JointProposal.unsigned(draft);
         if (draft.keys().contains(account.ownKey())) {
@@ -153,6 +156,11 @@ public final class Proposer {
                 accounts.describe(account) + ", proposal " + digest.toHex()
                         + (proposal.signatures().isEmpty() ? "" : ", signed by " + account.ownKey()));
         return digest;
+    }
+
+    /** A change of the signers pays nothing, and a leaving signer must not block it with a copy. */
+    private static boolean mayRepeatPayment(Request request, Intent intent) {
+        return request.key() != null && !(intent instanceof Intent.Change);
     }
 
     private Optional<Proposed> earlier(JointAccount account, Request request) {

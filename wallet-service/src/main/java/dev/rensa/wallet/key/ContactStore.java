@@ -4,6 +4,7 @@ import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.service.database.Database;
 import dev.rensa.service.database.Sql;
 import jakarta.inject.Singleton;
+import java.sql.JDBCType;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
@@ -13,7 +14,7 @@ import java.util.Optional;
 @Singleton
 public final class ContactStore {
 
-    private static final String SELECT = "SELECT name, public_key, note, created_at FROM contact";
+    private static final String SELECT = "SELECT name, public_key, note, confirmed_key, created_at FROM contact";
 
     private final Database database;
 
@@ -35,11 +36,13 @@ public final class ContactStore {
                 return false;
             }
             sql.update(
-                    Sql.insert("contact", "name, public_key, note, created_at")
-                            + " ON CONFLICT (name) DO UPDATE SET public_key = excluded.public_key, note = excluded.note",
+                    Sql.insert("contact", "name, public_key, note, confirmed_key, created_at")
+                            + " ON CONFLICT (name) DO UPDATE SET public_key = excluded.public_key, note = excluded.note,"
+                            + " confirmed_key = excluded.confirmed_key",
                     contact.name(),
                     contact.key().toHex(),
                     contact.note(),
+                    Sql.typed(contact.isConfirmed() ? contact.key().toHex() : null, JDBCType.VARCHAR),
                     contact.createdAtMillis());
             return true;
         });
@@ -60,6 +63,7 @@ public final class ContactStore {
                 row.getString("name"),
                 PublicKey.fromHex(row.getString("public_key")),
                 row.getString("note"),
+                row.getString("public_key").equals(row.getString("confirmed_key")),
                 row.getLong("created_at"));
     }
 }

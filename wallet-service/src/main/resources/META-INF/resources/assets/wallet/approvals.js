@@ -9,7 +9,7 @@ import { holdTitleOf } from "./hold/operations.js";
 import { fillJointAccounts, loadJointAccounts } from "./joint/accounts.js";
 import { fillProposals, loadProposals } from "./joint/proposals.js";
 import { requested, sentence, show, showAll } from "./money.js";
-import { learnNames, nameOf, showParty, titlesOf } from "./names.js";
+import { learnNames, nameOf, showParty, titlesOf, whileDeciding } from "./names.js";
 import { everything, status, symbol } from "./network.js";
 import { showState } from "./states.js";
 
@@ -102,7 +102,7 @@ export async function approvalsView() {
     }
     parts.empty.hidden = approvals.length + proposals > 0;
     const make = (approval) => makeItem(approval, parts, refresh);
-    fillList(parts.list, approvals, (approval) => approval.id, make, fillItem);
+    fillList(parts.list, approvals, (approval) => approval.id, make, (item, approval) => whileDeciding(() => fillItem(item, approval)));
     parts.endedSection.hidden = ended.length === 0;
     fillRequests(parts.ended, ended);
     parts.approvedSection.hidden = approved.length === 0;
@@ -184,7 +184,7 @@ async function decideOn(decision, item, approval, parts, refresh) {
   await once(item[decision], async () => {
     const doubtful = decision === "approve" && approval.restored;
     const [question, ofRequest, done] = DECISIONS[decision];
-    const detail = detailOf(approval, doubtful);
+    const detail = whileDeciding(() => detailOf(approval, doubtful));
     if (!(await ask(say(holdTitleOf(approval) ? ofRequest : question), detail, say(decision)))) {
       return;
     }

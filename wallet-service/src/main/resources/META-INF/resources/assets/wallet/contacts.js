@@ -13,6 +13,8 @@ export async function contactsView() {
       setText(item.name, contact.name);
       setShort(item.address, contact.address);
       setOptional(item.note, contact.note);
+      item.contact = contact;
+      item.unconfirmed.hidden = item.confirm.hidden = contact.confirmed;
     });
   };
   parts.form.addEventListener("submit", (event) => {
@@ -29,6 +31,13 @@ function makeItem(contact, parts, refresh) {
   item.remove.addEventListener("click", async () => {
     if (await ask(say("removeAsk", contact.name), contact.address, item.remove.textContent)) {
       await change(parts, refresh, () => call("DELETE", pathOf(contact.name)));
+    }
+  });
+  item.confirm.setAttribute("aria-label", `${item.confirm.textContent}: ${contact.name}`);
+  item.confirm.addEventListener("click", async () => {
+    const { name, address, note } = item.contact;
+    if (await ask(say("contactConfirmAsk", name), say("contactConfirmHelp", address), item.confirm.textContent)) {
+      await change(parts, refresh, () => call("PUT", pathOf(name), JSON.stringify({ address, note })));
     }
   });
   return item;

@@ -21,6 +21,7 @@ let knowsAll = true;
 let asked = new Set();
 let byAddress = new Map();
 let byName = new Map();
+let isDeciding = false;
 
 export async function loadNames() {
   const [book, first] = await Promise.all([get("/contacts"), get(`/wallets?limit=${FIRST_WALLETS}`)]);
@@ -33,7 +34,7 @@ function remember(found) {
   found.filter((wallet) => wallet.id !== FAUCET).forEach((wallet) => wallets.set(wallet.id, wallet));
   const own = [...wallets.values()];
   const entries = [
-    ...contacts.map(({ name, address }) => ({ name, address })),
+    ...contacts.map(({ name, address, confirmed }) => ({ name, address, confirmed, isContact: true })),
     ...own.flatMap(accountsOf),
     ...own.map(({ reference, address }) => ({ name: reference, address })),
     { name: say("faucet"), address: status().faucetAddress, ofNetwork: true },
@@ -123,7 +124,24 @@ export function isName(text) {
 }
 
 export function nameOf(address) {
-  return byAddress.get(address.toLowerCase())?.[0].name ?? null;
+  const entries = byAddress.get(address.toLowerCase());
+  return entries ? (isDeciding ? nameToTrust(entries) : entries[0].name) : null;
+}
+
+/** Does something with the names that an approver may rely on. The requester of a payment can have given the others. */
+export function whileDeciding(work) {
+  isDeciding = true;
+  try {
+    return work();
+  } finally {
+    isDeciding = false;
+  }
+}
+
+function nameToTrust(entries) {
+  const [{ name, isContact, ofNetwork }] = entries;
+  const confirmed = entries.find((entry) => entry.confirmed);
+  return confirmed?.name ?? say(isContact || ofNetwork ? "partyUnconfirmed" : "partyOwnWallet", name);
 }
 
 /** An erasure gives a wallet this label. */

@@ -28,6 +28,7 @@ import io.quarkus.test.common.http.TestHTTPResource;
 import io.quarkus.test.junit.QuarkusMock;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.http.ContentType;
+import io.restassured.response.Response;
 import io.restassured.response.ValidatableResponse;
 import io.restassured.specification.RequestSpecification;
 import jakarta.inject.Inject;
@@ -40,6 +41,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -182,8 +184,7 @@ public class GuardedAccessTest {
                 + " POST /restore/skip-nodes",
         "spender, PATCH /wallets/faucet; POST /wallets/faucet/accounts; PATCH /wallets/faucet/accounts/0;"
                 + " POST /wallets/faucet/transfers; POST /wallets/faucet/transfers/x/fee;"
-                + " POST /wallets/faucet/transfers/x/cancel; POST /wallets/faucet/payouts; PUT /contacts/x;"
-                + " DELETE /contacts/x; PUT /contacts?name=x; DELETE /contacts?name=x; POST /approvals/x/withdraw",
+                + " POST /wallets/faucet/transfers/x/cancel; POST /wallets/faucet/payouts; POST /transfers/batch; POST /approvals/x/withdraw",
         "approver, POST /approvals/x/approve; POST /approvals/x/refuse",
         "approver, POST /wallets/x/joint-accounts; PATCH /wallets/x/joint-accounts/y; DELETE /wallets/x/joint-accounts/y;"
                 + " POST /wallets/x/joint-accounts/y/proposals; POST /wallets/x/proposals/y/sign;"
@@ -204,6 +205,32 @@ public class GuardedAccessTest {
                         "role-missing");
             }
         }
+    }
+
+    @Test
+    void shouldConfirmAContactOnlyWithTheAddressThatAnApproverHasSaved() {
+        Rounds.await().until(() -> admin().get("/status").path("ready"));
+        String own = new Address("rns", PublicKey.fromHex("12".repeat(32))).toString();
+        String spender = key("spender");
+
+        saveContact(spender, RECIPIENT).then().body("confirmed", equalTo(false));
+        saveContact(key("approver"), RECIPIENT).then().body("confirmed", equalTo(true));
+        saveContact(spender, RECIPIENT).then().body("confirmed", equalTo(true));
+        saveContact(spender, own).then().body("confirmed", equalTo(false));
+        admin().get("/contacts").then().body("contacts.find { it.name == 'Roastery' }.confirmed", equalTo(false));
+
+        String reader = key("reader");
+        problem(saveContact(reader, own), 403, "role-missing");
+        problem(with(reader).delete("/contacts/Roastery"), 403, "role-missing");
+        problem(with(reader).delete("/contacts?name=Roastery"), 403, "role-missing");
+        with(spender).delete("/contacts/Roastery").then().statusCode(204);
+    }
+
+    private Response saveContact(String key, String address) {
+        return with(key)
+                .contentType(ContentType.JSON)
+                .body(Map.of("address", address))
+                .put("/contacts?name=Roastery");
     }
 
     @ParameterizedTest
@@ -232,6 +259,12 @@ public class GuardedAccessTest {
                 .path("id");
 
         with(own).get("/transfers/" + id).then().statusCode(200);
+        String item = "{\"walletId\":\"%s\",\"idempotencyKey\":\"k\",\"transfer\":" + payment + "}";
+        post(
+                        with(own),
+                        "/transfers/batch",
+                        "{\"transfers\":[" + item.formatted(other) + "," + item.formatted("faucet") + "]}")
+                .body("results.status", contains(404, 202));
         with(own).get("/wallets").then().body("wallets.id", contains("faucet"));
         post(with(stranger.path("secret")), "/wallets/faucet/transfers", payment)
                 .statusCode(404);

@@ -177,7 +177,7 @@ class JointApiTest {
         assertThat(shown.getString("operations[2].moved.lastDay")).isEqualTo("2030-01-31");
         assertThat(shown.getLong("operations[7].moved.amount")).isEqualTo(Long.MAX_VALUE);
         assertThat(shown.getString("operations[14].hold.price.quantity")).isEqualTo("0.00000007");
-        assertThat(shown.<String>getList("warnings")).containsExactly("late");
+        assertThat(shown.<String>getList("warnings")).containsExactly("late", "lacks-assets");
     }
 
     @Test

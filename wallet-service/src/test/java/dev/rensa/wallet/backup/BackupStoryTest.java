@@ -404,7 +404,7 @@ class BackupStoryTest {
         TestWallets.watch(former.wallets(), "watched", List.of(WATCHED));
         former.wallets().eraseName(new WalletId("lost"));
         assertThat(new JdbcRefusalStore(database).close(7)).isTrue();
-        new ContactStore(database).put(new Contact("Aiko", RECIPIENT, "pays on Fridays", 1));
+        new ContactStore(database).put(new Contact("Aiko", RECIPIENT, "pays on Fridays", true, 1));
         WalletId wallet = payer.wallet();
         new JdbcPolicyStore(database)
                 .save(

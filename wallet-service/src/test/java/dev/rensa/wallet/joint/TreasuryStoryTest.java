@@ -299,9 +299,43 @@ class TreasuryStoryTest extends Consortium {
         now = Instant.now();
         JointMember restored = member(empty);
 
-        assertRefused("busy", () -> restored.propose(pay(money, 20), "rent-1"));
-        mine(restored);
         assertRefused("proposed-before", () -> restored.propose(pay(money, 20), "rent-1"));
+    }
+
+    @ParameterizedTest
+    @EnumSource(Money.class)
+    void shouldNotProposeAgainWhatAnUnnoticedSnapshotHasForgotten(Money money) {
+        Hash rent = bank.propose(pay(money, 20), "rent-1");
+        bank.bench().database().update("DELETE FROM joint_request");
+        bank.bench().database().update("DELETE FROM joint_proposal");
+        assertRefused("proposed-before", () -> bank.propose(pay(money, 20), "rent-1"));
+
+        cafe.look();
+        cafe.sign(rent);
+        chain.mine();
+        assertRefused("busy", () -> hotel.propose(pay(money, 20), "rent-1"));
+        hotel.bench().round();
+        assertRefused("proposed-before", () -> hotel.propose(pay(money, 20), "rent-1"));
+
+        now = now.plus(Duration.ofDays(8));
+        assertThat(hotel.propose(pay(money, 20), "rent-2")).isNotEqualTo(rent);
+    }
+
+    @ParameterizedTest
+    @EnumSource(Money.class)
+    void shouldProposeAnEqualPaymentWhoseTwinHasAKnownKey(Money money) {
+        Hash first = bank.propose(pay(money, 20), "rent-1");
+
+        assertThat(bank.propose(pay(money, 20), "rent-2")).isNotEqualTo(first);
+    }
+
+    @Test
+    void shouldWarnOfPointsThatEarlierProposalsTake() {
+        Hash first = bank.propose(pay(Money.POINTS, 60));
+        Hash second = bank.propose(pay(Money.POINTS, 41));
+
+        assertThat(bank.standing(first).warnings()).isEmpty();
+        assertThat(bank.standing(second).warnings()).containsExactly(Warning.WAITS, Warning.LACKS_ASSETS);
     }
 
     @Test

@@ -61,14 +61,14 @@ class DatabaseTest {
         failsToRollBack.set(rollbackFails);
 
         assertThatThrownBy(() -> database.inTransaction(() -> {
-                    contacts.put(new Contact("half", KEY, "", 1));
+                    contacts.put(new Contact("half", KEY, "", true, 1));
                     throw new OutOfMemoryError("Java heap space");
                 }))
                 .isInstanceOf(OutOfMemoryError.class);
 
         failsToRollBack.set(false);
         assertThat(names()).isEmpty();
-        contacts.put(new Contact("next", KEY, "", 1));
+        contacts.put(new Contact("next", KEY, "", true, 1));
         assertThat(names()).containsExactly("next");
     }
 
@@ -77,7 +77,7 @@ class DatabaseTest {
         failsToRollBack.set(true);
 
         assertThatThrownBy(() -> database.inTransaction(() -> {
-                    contacts.put(new Contact("half", KEY, "", 1));
+                    contacts.put(new Contact("half", KEY, "", true, 1));
                     throw new IllegalStateException("refused");
                 }))
                 .hasMessage("refused");
@@ -93,7 +93,7 @@ class DatabaseTest {
                 }))
                 .isInstanceOf(OutOfMemoryError.class);
 
-        contacts.put(new Contact("next", KEY, "", 1));
+        contacts.put(new Contact("next", KEY, "", true, 1));
         assertThat(names()).containsExactly("next");
     }
 
@@ -101,7 +101,8 @@ class DatabaseTest {
     void shouldTellWhyNothingCanBeWrittenUntilItCan() {
         assertThat(database.whyNotWritable()).isEmpty();
         isFull.set(true);
-        assertThatThrownBy(() -> contacts.put(new Contact("lost", KEY, "", 1))).isInstanceOf(DatabaseException.class);
+        assertThatThrownBy(() -> contacts.put(new Contact("lost", KEY, "", true, 1)))
+                .isInstanceOf(DatabaseException.class);
 
         assertThat(database.whyNotWritable()).contains("the disk is full");
 

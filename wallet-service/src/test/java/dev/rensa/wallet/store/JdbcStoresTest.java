@@ -163,11 +163,12 @@ class JdbcStoresTest {
     @Test
     void shouldKeepTheAddressBook() {
         ContactStore contacts = new ContactStore(here);
-        contacts.put(new Contact("b", KEY, "", 1));
-        contacts.put(new Contact("a", KEY, "old", 2));
-        new ContactStore(there).put(new Contact("a", KEY, "new", 3));
+        contacts.put(new Contact("b", KEY, "", true, 1));
+        contacts.put(new Contact("a", KEY, "old", true, 2));
+        new ContactStore(there).put(new Contact("a", KEY, "new", true, 3));
 
-        assertThat(contacts.list()).containsExactly(new Contact("a", KEY, "new", 2), new Contact("b", KEY, "", 1));
+        assertThat(contacts.list())
+                .containsExactly(new Contact("a", KEY, "new", true, 2), new Contact("b", KEY, "", true, 1));
         assertThat(contacts.remove("b")).isTrue();
         assertThat(contacts.remove("b")).isFalse();
     }

@@ -12,6 +12,8 @@ import dev.rensa.wallet.fixture.Chromium;
 import dev.rensa.wallet.fixture.FakeChain;
 import dev.rensa.wallet.fixture.FakeNetwork;
 import dev.rensa.wallet.fixture.WalletSteps;
+import dev.rensa.wallet.key.Contact;
+import dev.rensa.wallet.key.ContactStore;
 import dev.rensa.wallet.policy.Approval;
 import dev.rensa.wallet.policy.ApprovalStore;
 import io.quarkus.test.common.QuarkusTestResource;
@@ -30,6 +32,9 @@ class ApprovalsPageTest extends PageTestBase {
 
     @Inject
     ApprovalStore approvals;
+
+    @Inject
+    ContactStore contacts;
 
     @Test
     void shouldKeepAnApprovedRequestThatLacksCoinsUntilItIsRefused() {
@@ -70,6 +75,21 @@ class ApprovalsPageTest extends PageTestBase {
         assertThat(page.locator("[data-part=approved] li").first()).containsText("rent of June");
         assertThat(page.locator("[data-part=approved] li").first()).containsText("approved by owner");
         expectConsoleError("ERR_FAILED");
+    }
+
+    @Test
+    void shouldNotVouchForANameThatTheRequesterCanHaveGiven() {
+        contacts.put(new Contact("Landlord", Address.parse(LANDLORD, "rns").key(), "", false, 1));
+        String id = request(WalletSteps.wallet("Renter"), "rent of July", Duration.ZERO);
+        Page page = open("en", ColorScheme.LIGHT, DESKTOP);
+        page.navigate("/#/approvals");
+        Locator card = page.locator(".card").filter(new Locator.FilterOptions().setHasText("rent of July"));
+
+        assertThat(card).containsText("Landlord (no approver has confirmed this name)");
+        card.locator("[data-part=approve]").click();
+        assertThat(page.getByRole(AriaRole.DIALOG)).containsText("Landlord (no approver has confirmed this name)");
+        approvals.refuse(id, "key:other", 0);
+        contacts.remove("Landlord");
     }
 
     @Test

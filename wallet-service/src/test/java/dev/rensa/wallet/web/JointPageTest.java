@@ -24,8 +24,11 @@ import dev.rensa.wallet.fixture.Chromium;
 import dev.rensa.wallet.fixture.FakeNetwork;
 import dev.rensa.wallet.fixture.JointMember;
 import dev.rensa.wallet.fixture.WalletSteps;
+import dev.rensa.wallet.key.Contact;
+import dev.rensa.wallet.key.ContactStore;
 import io.quarkus.test.common.QuarkusTestResource;
 import io.quarkus.test.junit.QuarkusTest;
+import jakarta.inject.Inject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
@@ -42,6 +45,9 @@ class JointPageTest extends PageTestBase {
     private static final PrivateKey CAFE = JointMember.key(1);
     private static final PrivateKey HOTEL = JointMember.key(2);
     private static final PublicKey SUPPLIER = PublicKey.fromHex("46".repeat(32));
+
+    @Inject
+    ContactStore contacts;
 
     private String wallet;
     private JointPolicy policy;
@@ -68,6 +74,7 @@ class JointPageTest extends PageTestBase {
     @AfterEach
     void removeTreasury() {
         page.close();
+        contacts.remove("Roastery");
         when().delete("/wallets/" + wallet + "/joint-accounts/" + new Address("rns", policy.account()));
     }
 
@@ -101,7 +108,39 @@ class JointPageTest extends PageTestBase {
 
         assertThat(card.locator("[data-part=state]")).hasText("carried out");
         assertThat(page.locator(".sum.big")).hasText("87.5 RNS");
-        when().delete("/contacts/Roastery");
+    }
+
+    @Test
+    void shouldVouchForANameOnlyAfterAnApproverHasConfirmedIt() {
+        contacts.put(new Contact("Roastery", SUPPLIER, "", false, 1));
+        queue(CAFE, 10, "");
+        page.navigate("/#/approvals");
+        assertThat(card("Pay 10 RNS")).containsText("Roastery (no approver has confirmed this name)");
+
+        page.navigate("/#/contacts");
+        button(page, "Confirm: Roastery").click();
+        page.getByRole(AriaRole.DIALOG)
+                .getByText("Confirm", new Locator.GetByTextOptions().setExact(true))
+                .click();
+        assertThat(button(page, "Confirm: Roastery")).isHidden();
+
+        page.navigate("/#/approvals");
+        assertThat(card("Pay 10 RNS")).containsText("Roastery" + new Address("rns", SUPPLIER));
+    }
+
+    @Test
+    void shouldKeepTheBooksInOneWatchOnlyWallet() {
+        String account = page.url();
+        button(page, "History and statements").click();
+        button(page, "Keep the books").click();
+        assertThat(page.locator("main")).containsText("Watch-only");
+        assertThat(page.locator(".sum.big")).hasText("100 RNS");
+        String books = page.url();
+
+        page.navigate(account);
+        button(page, "History and statements").click();
+
+        assertThat(page).hasURL(books);
     }
 
     @Test

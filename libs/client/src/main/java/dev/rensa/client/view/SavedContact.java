@@ -19,6 +19,11 @@ public record SavedContact(JsonObject json) {
         return json.text("address");
     }
 
+    /** Whether an approver or an administrator has saved its address. A spender can have given any other name. */
+    public boolean isConfirmed() {
+        return json.flag("confirmed");
+    }
+
     /** Its note, which may be empty. */
     public String note() {
         return json.text("note");

@@ -6,6 +6,7 @@ import static dev.rensa.wallet.key.Wallet.MAX_LABEL_LENGTH;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.service.http.ProblemException;
 import dev.rensa.wallet.access.AuditLog;
+import dev.rensa.wallet.access.Role;
 import dev.rensa.wallet.api.caller.Caller;
 import dev.rensa.wallet.api.common.Presenter;
 import dev.rensa.wallet.api.common.RequestReader;
@@ -90,7 +91,7 @@ public class ContactResource {
     @PUT
     @Path("{name}")
     @Consumes(MediaType.APPLICATION_JSON)
-    @RolesAllowed("spender")
+    @RolesAllowed({"spender", "approver"})
     @Operation(summary = "Creates or replaces a contact")
     @APIResponse(responseCode = "200", description = "The entry")
     @APIResponse(responseCode = "409", description = "too-many-contacts or name-taken")
@@ -105,7 +106,7 @@ public class ContactResource {
 
     @PUT
     @Consumes(MediaType.APPLICATION_JSON)
-    @RolesAllowed("spender")
+    @RolesAllowed({"spender", "approver"})
     @Operation(summary = "Creates or replaces a contact, whose name may have characters that proxies change in a path")
     @APIResponse(responseCode = "200", description = "The entry")
     @APIResponse(responseCode = "409", description = "too-many-contacts or name-taken")
@@ -123,7 +124,9 @@ public class ContactResource {
             names.checkNewContact(request, label, key);
         }
         long createdAt = former.map(Contact::createdAtMillis).orElseGet(clock::millis);
-        Contact contact = new Contact(label, key, note, createdAt);
+        boolean isConfirmed = caller.has(Role.APPROVER)
+                || former.filter(it -> it.isConfirmed() && it.key().equals(key)).isPresent();
+        Contact contact = new Contact(label, key, note, isConfirmed, createdAt);
         boolean written = audit.apply(
                 caller.actor(),
                 "contact-written",
@@ -142,7 +145,7 @@ public class ContactResource {
 
     @DELETE
     @Path("{name}")
-    @RolesAllowed("spender")
+    @RolesAllowed({"spender", "approver"})
     @Operation(summary = "Removes an entry of the address book")
     @APIResponse(responseCode = "204", description = "The contact was removed")
     @APIResponse(responseCode = "404", description = "unknown-contact")
@@ -153,7 +156,7 @@ public class ContactResource {
     }
 
     @DELETE
-    @RolesAllowed("spender")
+    @RolesAllowed({"spender", "approver"})
     @Operation(summary = "Removes an entry, whose name may have characters that proxies change in a path")
     @APIResponse(responseCode = "204", description = "The contact was removed")
     @APIResponse(responseCode = "404", description = "unknown-contact")
@@ -176,6 +179,10 @@ public class ContactResource {
 
     private WalletViews.ContactView view(Contact contact) {
         return new WalletViews.ContactView(
-                contact.name(), presenter.address(contact.key()), contact.note(), contact.createdAtMillis());
+                contact.name(),
+                presenter.address(contact.key()),
+                contact.note(),
+                contact.isConfirmed(),
+                contact.createdAtMillis());
     }
 }

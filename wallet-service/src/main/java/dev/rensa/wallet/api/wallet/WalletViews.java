@@ -83,7 +83,7 @@ public final class WalletViews {
             List<WalletView> wallets, @Nullable String next) {}
 
     /** An entry of the address book. */
-    public record ContactView(String name, String address, String note, long createdAtMillis) {}
+    public record ContactView(String name, String address, String note, boolean confirmed, long createdAtMillis) {}
 
     /** The address book. */
     public record ContactList(List<ContactView> contacts) {}

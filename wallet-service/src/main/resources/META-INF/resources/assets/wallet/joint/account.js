@@ -1,5 +1,5 @@
 // One joint account: its balance, its present signers, and its proposals.
-import { call, get } from "../api.js";
+import { call, get, post, query } from "../api.js";
 import { announce, ask, copy, copyText, say, setText, setWhole } from "../dom.js";
 import { linkToExplorer } from "../explorer.js";
 import { clicks, submits } from "../forms.js";
@@ -13,7 +13,7 @@ import { fillProposals, fillSigners, loadProposals } from "./proposals.js";
  * @import { Account } from "./terms.js"
  *
  * @typedef {Record<"root" | "wallet" | "name" | "balance" | "address" | "copyAddress" | "policy" | "error", HTMLElement>
- *   & Record<"unproven" | "outsider" | "signers" | "namesError" | "remove", HTMLElement>
+ *   & Record<"unproven" | "outsider" | "signers" | "namesError" | "remove" | "books", HTMLElement>
  *   & Record<"openSection" | "open" | "endedSection" | "ended" | "older", HTMLElement>
  *   & Record<"back" | "all" | "pay" | "change" | "explorer", HTMLAnchorElement>
  *   & {form: HTMLFormElement, lines: HTMLTextAreaElement}} Parts
@@ -53,6 +53,7 @@ export async function jointAccountView(id, address) {
   setWhole(parts.address, address);
   linkToExplorer(parts.explorer, `/address/${address}`);
   parts.copyAddress.addEventListener("click", () => copyText(address));
+  clicks(parts.books, parts.error, () => openBooks(parts.name.textContent ?? "", address));
   clicks(parts.older, parts.error, () => {
     shown += ENDED_PER_PAGE;
     return refresh();
@@ -71,6 +72,22 @@ export async function jointAccountView(id, address) {
   });
   await refresh();
   return { root: parts.root, refresh, poll: refresh };
+}
+
+/**
+ * Opens the watch-only wallet that has the account's history, assets and statements. The first use creates it.
+ *
+ * @param {string} label
+ * @param {string} address
+ */
+async function openBooks(label, address) {
+  let [wallet] = (await get(`/names${query({ addresses: address })}`)).wallets;
+  if (!wallet && (await ask(say("jointBooksAsk", label), say("jointBooksHelp"), say("jointBooksYes")))) {
+    wallet = await post("/wallets", { label, addresses: [address] });
+  }
+  if (wallet) {
+    location.hash = `#/wallets/${encodeURIComponent(wallet.id)}`;
+  }
 }
 
 /**

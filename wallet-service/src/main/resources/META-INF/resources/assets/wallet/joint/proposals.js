@@ -53,6 +53,7 @@ const WARNINGS = {
   "behind-change": "warnBehindChange",
   waits: "warnWaits",
   "lacks-coins": "warnLacksCoins",
+  "lacks-assets": "warnLacksAssets",
   repeats: "warnRepeats",
   "high-fee": "warnHighFee",
 };

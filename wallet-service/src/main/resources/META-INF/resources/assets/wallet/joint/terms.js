@@ -2,7 +2,7 @@
 import { copy, say, setText, setWhole, timeText } from "../dom.js";
 import { fillCode, fillFacts, textFact } from "../facts.js";
 import { exact, sentence, unitsToExact } from "../money.js";
-import { contactOf, namedAddresses } from "../names.js";
+import { nameOf, whileDeciding } from "../names.js";
 
 /**
  * @import { components } from "wallet-api"
@@ -197,7 +197,7 @@ function definitionFacts({ name, symbol, decimals, cap, utcOffsetMinutes, transf
 }
 
 /**
- * A whole address beside the member's own name for it. The names of nodes are strangers' texts, so they are not used.
+ * A whole address beside the member's own name for it.
  *
  * @param {string} label
  * @param {string} address
@@ -205,10 +205,7 @@ function definitionFacts({ name, symbol, decimals, cap, utcOffsetMinutes, transf
  * @returns {Fact}
  */
 function partyFact(label, address, terms) {
-  const entry = namedAddresses().find((each) => each.address === address);
-  // A customer can choose a name that looks like a supplier's.
-  const named = entry && (contactOf(entry.name)?.address === address ? entry.name : say("partyOwnWallet", entry.name));
-  const known = address === terms.address ? terms.accountName : named;
+  const known = address === terms.address ? terms.accountName : whileDeciding(() => nameOf(address));
   const name = NOBODY.test(address) ? say("partyNobody") : (known ?? say("partyUnknown"));
   return [label, (element) => element.replaceChildren(...namedWhole(name, address))];
 }

@@ -53,7 +53,7 @@ class ErasureTest {
     void shouldLeaveTheNameInNoTable() {
         WalletDatabase database = cafe.shop.wallet.database();
         cafe.shop.wallet.wallets().rename(keiko.id(), 0, "Tanaka's savings");
-        new ContactStore(database).put(new Contact("Ms Tanaka", keyOf(keiko), NAME.reference(), 1));
+        new ContactStore(database).put(new Contact("Ms Tanaka", keyOf(keiko), NAME.reference(), true, 1));
         new JdbcWalletStore(database).indexNames();
         assertThat(tablesWithTheName(database)).contains("wallet", "wallet_word", "account", "contact");
 
