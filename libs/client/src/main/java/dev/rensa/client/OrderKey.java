@@ -2,6 +2,8 @@ package dev.rensa.client;
 
 import dev.rensa.client.error.RefusalException;
 import dev.rensa.client.error.UnknownOutcomeException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
@@ -31,11 +33,23 @@ final class OrderKey {
 
     /** Runs the call that sends the order. */
     <T> T send(Supplier<T> call) {
-        boolean mayRepeat = mayBeUsed.getAndSet(true);
+        return sendAll(List.of(this), call);
+    }
+
+    /** Runs the call that sends several orders. */
+    static <T> T sendAll(List<OrderKey> keys, Supplier<T> call) {
+        List<OrderKey> mayRepeat = new ArrayList<>();
+        for (OrderKey key : keys) {
+            if (key.mayBeUsed.getAndSet(true)) {
+                mayRepeat.add(key);
+            }
+        }
         try {
             return call.get();
         } catch (RefusalException refusal) {
-            throw mayRepeat && !refusal.isCertain() ? new UnknownOutcomeException(refusal, text) : refusal;
+            throw mayRepeat.isEmpty() || refusal.isCertain()
+                    ? refusal
+                    : new UnknownOutcomeException(refusal, mayRepeat.get(0).text);
         }
     }
 }

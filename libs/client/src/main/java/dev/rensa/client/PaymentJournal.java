@@ -1,5 +1,6 @@
 package dev.rensa.client;
 
+import com.google.errorprone.annotations.CheckReturnValue;
 import dev.rensa.client.amount.Coins;
 import dev.rensa.client.error.NotFinalException;
 import dev.rensa.client.error.PaymentFailedException;
@@ -14,6 +15,7 @@ import dev.rensa.client.view.PayoutSummary;
 import dev.rensa.client.view.Received;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.List;
 import java.util.function.Consumer;
 
 /** The payments of all wallets. */
@@ -23,6 +25,26 @@ public final class PaymentJournal {
 
     PaymentJournal(WalletCalls calls) {
         this.calls = calls;
+    }
+
+    /**
+     * Sends up to 1,000 orders of {@code pay(…)} in one request. They can be of any wallets, and are independent of each
+     * other. If the whole request fails, this throws what {@link PaymentOrder#send()} does: send all orders again.
+     *
+     * @return a result for each order, in their order
+     */
+    @CheckReturnValue
+    public List<PaymentResult> sendAll(List<PaymentOrder> orders) {
+        return PaymentBatch.send(calls, List.copyOf(orders), Duration.ZERO);
+    }
+
+    /** The same, but each result has a final payment or a failure. All orders share the client's wait time. */
+    @CheckReturnValue
+    public List<PaymentResult> sendAllAndWait(List<PaymentOrder> orders) {
+        RetryPauses time = new RetryPauses(calls.waitTime);
+        return PaymentBatch.send(calls, List.copyOf(orders), WalletCalls.hold(calls.waitTime)).stream()
+                .map(sent -> PaymentResult.of(sent.order(), () -> calls.awaitFinal(sent.payment(), time)))
+                .toList();
     }
 
     /** The present state of a sent payment. */

@@ -18,6 +18,8 @@ import dev.rensa.client.view.PaymentApproval;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * A payment that is ready to be sent. Nothing happens before {@link #send()} or {@link #sendAndWait()}.
@@ -28,6 +30,8 @@ import java.util.Objects;
  */
 @CheckReturnValue
 public final class PaymentOrder {
+
+    private static final Pattern TRANSFER = Pattern.compile("/wallets/([^/]+)/transfers");
 
     private final WalletCalls calls;
     private final HttpCall call;
@@ -128,7 +132,26 @@ public final class PaymentOrder {
     }
 
     private Payment submit(Duration hold) {
-        JsonObject answer = key.send(() -> calls.http.send(call.body(body).waitFor(hold), WalletCalls::accepted));
+        return paymentOf(key.send(() -> calls.http.send(call.body(body).waitFor(hold), WalletCalls::accepted)));
+    }
+
+    OrderKey key() {
+        return key;
+    }
+
+    JsonObject asBatchItem() {
+        Matcher route = TRANSFER.matcher(call.target());
+        if (!route.matches()) {
+            throw new IllegalArgumentException("a batch takes only the orders of pay(…), and not " + call);
+        }
+        return JsonObject.EMPTY
+                .with("walletId", route.group(1))
+                .with("idempotencyKey", key.text)
+                .with("transfer", body);
+    }
+
+    /** Reads the transfer or the approval with which the wallet has answered. */
+    Payment paymentOf(JsonObject answer) {
         if (!answer.has("requestedBy")) {
             return new Payment(answer);
         }

@@ -54,6 +54,7 @@ class ScopeGuard {
             "GET /transfers",
             "GET /vault",
             "GET /wallets",
+            "POST /transfers/batch",
             "POST /workbooks/payouts");
 
     private final Routes routes;

@@ -60,7 +60,7 @@ public final class WalletDescription implements OASFilter {
         boolean waits = operation.equals(item.getGET())
                 ? path.matches(".*[{](transferId|payoutId|order|recoveryId)}")
                 : path.matches(
-                        ".*/(transfers|operations|holds|take|accept|release|payouts|faucet|fee|cancel|sales|refunds|recoveries)");
+                        ".*/(transfers|batch|operations|holds|take|accept|release|payouts|faucet|fee|cancel|sales|refunds|recoveries)");
         if (waits) {
             operation.addParameter(OASFactory.createParameter()
                     .name(PreferHeader.NAME)

@@ -48,10 +48,14 @@ import org.jspecify.annotations.Nullable;
 class WalletHttp implements HttpRules {
 
     /** A policy's 1,000 recipients and a wallet's 1,000 watched addresses need two thirds of it. */
-    private static final Limit BODY = new Limit(96 * 1024, "the limit for all calls except payouts and restores");
+    private static final Limit BODY =
+            new Limit(96 * 1024, "the limit for all calls except payouts, batches and restores");
 
     /** 10,000 lines with the longest memos. */
     private static final Limit PAYOUT = new Limit(6 * 1024 * 1024, "the limit for a payout");
+
+    /** 1,000 transfers with the longest memos and notes. */
+    private static final Limit BATCH = new Limit(6 * 1024 * 1024, "the limit for a batch");
 
     /** Some four million transfers. A backup is read from disk, and only once the caller is known. */
     private static final Limit BACKUP = new Limit(4L * 1024 * 1024 * 1024, "the limit for a backup");
@@ -116,7 +120,7 @@ class WalletHttp implements HttpRules {
             long room = space.get().bytes();
             return Optional.of(room < BACKUP.bytes() ? new Limit(room, TemporarySpace.SOURCE) : BACKUP);
         }
-        return Optional.of(path.endsWith("/payouts") ? PAYOUT : BODY);
+        return Optional.of(path.endsWith("/payouts") ? PAYOUT : path.equals("/transfers/batch") ? BATCH : BODY);
     }
 
     @Override

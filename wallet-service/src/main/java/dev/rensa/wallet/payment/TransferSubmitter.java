@@ -53,6 +53,11 @@ public final class TransferSubmitter {
         record Accepted(Acceptance acceptance) implements Result {}
 
         record NeedsApproval(Approval approval) implements Result {}
+
+        /** Whether an earlier request has made its transfer. */
+        default boolean isReplayed() {
+            return this instanceof Accepted(Acceptance acceptance) && acceptance.replayed();
+        }
     }
 
     /**

@@ -132,6 +132,11 @@ public final class JdbcTransferStore implements TransferStore {
     }
 
     @Override
+    public List<Transfer> findAll(List<TransferId> ids) {
+        return sent.findAll(ids);
+    }
+
+    @Override
     public List<Transfer> findByIdempotencyKeys(BlockHash network, Set<RequestKey> keys) {
         return sent.findByIdempotencyKeys(network, keys);
     }

@@ -65,6 +65,12 @@ final class SentPayments {
         return withFormer(" WHERE id = ?", TransferRows.key(id)).stream().findFirst();
     }
 
+    List<Transfer> findAll(List<TransferId> ids) {
+        return Sql.chunks(ids.stream().map(TransferRows::key).toList()).stream()
+                .flatMap(chunk -> withFormer(" WHERE id IN " + Sql.placeholders(chunk.size()), chunk).stream())
+                .toList();
+    }
+
     List<TransferEvent> history(TransferId id) {
         return stored.first(HexFormat.of().formatHex(TransferRows.key(id)))
                 .map(StoredTransfer::history)

@@ -80,6 +80,9 @@ public interface TransferStore {
 
     Optional<Transfer> find(TransferId id);
 
+    /** Those that exist, in any order. */
+    List<Transfer> findAll(List<TransferId> ids);
+
     /**
      * The transfers with these keys, in no order. Keys of payments from before a network reset match
      * nothing.

@@ -140,6 +140,11 @@ final class GoodRequests {
                 .asText("none");
         good("GET /received", Map.of(), null);
         good("GET /transfers", Map.of(), null);
+        good(
+                "POST /transfers/batch",
+                Map.of(),
+                "{\"transfers\":[{\"walletId\":\"faucet\",\"idempotencyKey\":\"batch-1\",\"transfer\":" + PAYMENT
+                        + "}]}");
         // The books refuse questions about the present while a node has blocks that they lack.
         Request latest = request("GET /wallets/{id}/balance?height=" + chain.height(), Map.of("id", wallet), null);
         Rounds.await().until(() -> client.send(latest, null).isGood());

@@ -21,7 +21,7 @@ public final class WalletInputs {
     public static final String IDEMPOTENCY_KEY = "Idempotency-Key";
 
     /** It has no spaces, so no client can use the key of an approved transfer. */
-    static final String KEY_PATTERN = "^[!-~]{1,255}$";
+    public static final String KEY_PATTERN = "^[!-~]{1,255}$";
 
     /** A display name has a visible character and no control character. */
     public static final String NAME_PATTERN =

@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -74,10 +75,16 @@ public final class RequestProgress {
 
     /** Runs a request. A refusal and a replayed response store nothing, so they count neither way. */
     <T> T watch(String route, Supplier<String> client, Callable<T> request) throws Exception {
+        return watch(route, client, request, RequestProgress::isReplayed);
+    }
+
+    /** The same for a part of a request, whose result is no response. */
+    public <T> T watch(String route, Supplier<String> client, Callable<T> request, Predicate<T> isReplayed)
+            throws Exception {
         long beganMillis = progress.nowMillis();
         try {
             T response = request.call();
-            if (!series.isEmpty() && !isReplayed(response)) {
+            if (!series.isEmpty() && !isReplayed.test(response)) {
                 series.remove(route);
                 series.remove(route + " " + client.get());
             }

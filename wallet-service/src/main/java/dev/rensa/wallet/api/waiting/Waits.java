@@ -33,6 +33,11 @@ public final class Waits {
         this.admission = admission;
     }
 
+    /** Whether a request asks to wait. */
+    public static boolean isWanted(HttpServerRequest request) {
+        return WaitFilter.seconds(request).isPresent();
+    }
+
     /**
      * Blocks for as long as the request's {@code Prefer} header says, and returns the newest state.
      *
