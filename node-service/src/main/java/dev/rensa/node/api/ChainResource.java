@@ -111,10 +111,7 @@ public class ChainResource implements ChainApi {
         Optional<Certificate> certificate = from > chain.head().height()
                 ? Optional.empty()
                 : validators.certificate(writeBlocks(from, limit, blocks));
-        ByteWriter page = new ByteWriter(1 + Certificate.MAX_BYTES + blocks.length());
-        page.writeFlag(certificate.isPresent());
-        certificate.ifPresent(it -> it.write(page));
-        return page.writeBytes(blocks.toBytes()).toBytes();
+        return CertifiedPages.write(certificate, blocks.toBytes());
     }
 
     /** Writes headers and bodies as they are stored, and returns the hash of the last block. */

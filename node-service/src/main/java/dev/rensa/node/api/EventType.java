@@ -1,7 +1,6 @@
 package dev.rensa.node.api;
 
 import dev.rensa.service.http.ProblemException;
-import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.Locale;
 import java.util.Set;
@@ -14,7 +13,11 @@ public enum EventType {
     REORGANISATION,
     TRANSACTION,
     PEER,
-    VALIDATOR;
+    VALIDATOR,
+    /** The events of {@link #BLOCK} for a client that prefers the blocks themselves. No client can name it. */
+    CERTIFIED_BLOCK;
+
+    private static final Set<EventType> NAMED = EnumSet.range(BLOCK, VALIDATOR);
 
     /**
      * Reads a list such as {@code block,peer}.
@@ -24,15 +27,15 @@ public enum EventType {
      */
     static Set<EventType> parse(@Nullable String text) {
         if (text == null || text.isBlank()) {
-            return EnumSet.allOf(EventType.class);
+            return EnumSet.copyOf(NAMED);
         }
         Set<EventType> types = EnumSet.noneOf(EventType.class);
         for (String name : text.split(",", -1)) {
-            types.add(Arrays.stream(values())
+            types.add(NAMED.stream()
                     .filter(type -> type.text().equals(name.strip()))
                     .findFirst()
                     .orElseThrow(() -> RequestChecks.malformed("`types` must be a comma-separated list of "
-                            + Arrays.stream(values()).map(EventType::text).collect(Collectors.joining(", ")))));
+                            + NAMED.stream().map(EventType::text).collect(Collectors.joining(", ")))));
         }
         return types;
     }

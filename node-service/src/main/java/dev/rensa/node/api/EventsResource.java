@@ -2,6 +2,7 @@ package dev.rensa.node.api;
 
 import dev.rensa.protocol.api.NodeEvent;
 import dev.rensa.protocol.api.route.NodeApi;
+import dev.rensa.service.http.PreferHeader;
 import io.smallrye.mutiny.Multi;
 import io.vertx.core.http.HttpServerRequest;
 import jakarta.ws.rs.GET;
@@ -13,6 +14,8 @@ import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.sse.OutboundSseEvent;
 import jakarta.ws.rs.sse.Sse;
+import java.util.Optional;
+import java.util.Set;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.media.Content;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
@@ -68,10 +71,10 @@ public class EventsResource {
                     String lastId) {
         // A proxy such as nginx would keep events back until its buffer is full.
         request.response().putHeader("X-Accel-Buffering", "no");
-        return stream.listen(
-                        EventType.parse(types),
-                        lastId,
-                        () -> request.connection().close())
-                .map(message -> message.toEvent(sse));
+        Set<EventType> wanted = EventType.parse(types);
+        if (PreferHeader.value(request, "blocks").equals(Optional.of("certified")) && wanted.remove(EventType.BLOCK)) {
+            wanted.add(EventType.CERTIFIED_BLOCK);
+        }
+        return stream.listen(wanted, lastId, () -> request.connection().close()).map(message -> message.toEvent(sse));
     }
 }

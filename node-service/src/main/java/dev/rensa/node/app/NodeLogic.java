@@ -85,6 +85,7 @@ final class NodeLogic implements AutoCloseable {
                 new SecureRandom(),
                 events.validatorReporter()));
         quorum.map(QuorumNode::pacemaker).ifPresent(events::drive);
+        store.consensus.ifPresent(votes -> events.certifyWith(votes::certificate));
         quorum.filter(_ -> QuorumStart.takeFirstStartMark(config.dataDir())).ifPresent(QuorumNode::markFirstStart);
         quorum.ifPresent(it -> QuorumStart.isNewNetwork(config.newNetwork(), isReal, chain, clock.instant())
                 .ifPresent(it::expectNewNetwork));

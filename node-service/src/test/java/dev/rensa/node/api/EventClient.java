@@ -11,6 +11,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** A client of the event stream over a socket of its own, as close to the wire as can be. */
 final class EventClient implements AutoCloseable {
@@ -29,12 +31,13 @@ final class EventClient implements AutoCloseable {
     /** The last id received with an event. */
     String lastId = "";
 
-    EventClient(URI events, Optional<String> lastEventId) throws IOException {
+    EventClient(URI events, Optional<String> lastEventId, String... headers) throws IOException {
         socket = new Socket(events.getHost(), events.getPort());
         socket.setSoTimeout(Patience.MILLIS);
         String path = events.getRawPath() + (events.getRawQuery() == null ? "" : "?" + events.getRawQuery());
         String request = "GET " + path + " HTTP/1.1\r\nHost: localhost\r\nAccept: text/event-stream\r\n"
-                + lastEventId.map(id -> "Last-Event-ID: " + id + "\r\n").orElse("") + "\r\n";
+                + lastEventId.map(id -> "Last-Event-ID: " + id + "\r\n").orElse("")
+                + Stream.of(headers).map(line -> line + "\r\n").collect(Collectors.joining()) + "\r\n";
         socket.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
         lines = new BufferedReader(new InputStreamReader(socket.getInputStream(), StandardCharsets.UTF_8));
         status = lines.readLine();

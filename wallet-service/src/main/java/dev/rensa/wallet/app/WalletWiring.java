@@ -243,7 +243,12 @@ class WalletWiring {
     BlockListener blockListener(Nodes nodes, Tracker tracker) {
         HttpClient http = NodeTls.streamClient(config.connectTimeout());
         return new BlockListener(
-                nodes, tracker, url -> new NodeCalls(url, config.requestTimeout()).events(http, "block"), clock);
+                nodes,
+                tracker,
+                url -> new NodeCalls(url, config.requestTimeout())
+                        .events(http, "block")
+                        .withCertifiedBlocks(),
+                clock);
     }
 
     @Produces

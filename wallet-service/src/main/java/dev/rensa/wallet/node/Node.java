@@ -12,9 +12,11 @@ import dev.rensa.protocol.receipt.ReceiptDocument;
 import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.protocol.verdict.RejectionReason;
 import dev.rensa.service.node.NodeRefusalException;
+import dev.rensa.service.node.ProofSource;
 import dev.rensa.service.node.RemoteAssets;
 import dev.rensa.service.node.RemoteNode;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -34,6 +36,11 @@ public interface Node extends RemoteNode, RemoteAssets {
 
     /** Whether a call has timed out, and none has succeeded since. This costs no request. */
     boolean isSilent();
+
+    /** Runs a reader that may take these blocks, which the node has just pushed, instead of asking for them. */
+    default void withPushed(Map<Long, ProofSource.CertifiedPage> pages, Runnable reader) {
+        reader.run();
+    }
 
     /** Whether it has lately failed to give a block or a proof. This costs no request. */
     default boolean isWithholding() {

@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Nodes {
 
-    /** Number of nodes that receive each transaction, in case one fails. */
+    /** Number of nodes that receive a transaction if one may drop it. */
     public static final int SUBMISSION_COPIES = 2;
 
     /** How long an address stays in use after no source lists it, because a request may be in flight. */
@@ -337,18 +337,23 @@ public final class Nodes {
      * none answers. The call waits for all of them, so it asks silent nodes only if no other one has answered.
      */
     public <T> List<T> callSeveral(Function<Node, T> request) {
+        return callBest(SUBMISSION_COPIES, request);
+    }
+
+    /** The same with any number of nodes. */
+    public <T> List<T> callBest(int count, Function<Node, T> request) {
         List<Node> usable = usable();
         List<Node> responsive = usable.stream().filter(node -> !node.isSilent()).toList();
         List<Node> silent =
                 usable.stream().filter(node -> !responsive.contains(node)).toList();
-        List<T> answers = callFirstOf(responsive, request);
-        return answers.isEmpty() ? callFirstOf(silent, request) : answers;
+        List<T> answers = callFirstOf(responsive, count, request);
+        return answers.isEmpty() ? callFirstOf(silent, count, request) : answers;
     }
 
-    private <T> List<T> callFirstOf(List<Node> candidates, Function<Node, T> request) {
+    private <T> List<T> callFirstOf(List<Node> candidates, int count, Function<Node, T> request) {
         List<T> answers = new ArrayList<>();
-        for (int next = 0; next < candidates.size() && answers.size() < SUBMISSION_COPIES; ) {
-            int end = Math.min(candidates.size(), next + SUBMISSION_COPIES - answers.size());
+        for (int next = 0; next < candidates.size() && answers.size() < count; ) {
+            int end = Math.min(candidates.size(), next + count - answers.size());
             ParallelCalls.map(candidates.subList(next, end), node -> callOne(node, request))
                     .forEach(answer -> answer.ifPresent(answers::add));
             next = end;

@@ -5,7 +5,7 @@
 /// 2. **Accept and sign**, on the thread of `TransferWriter`. `IdempotencyKeys` finds a repeated request, and
 ///    `NonceSync` the used nonces. `TransferAdmission` checks the funds (`requested`). `TransferSequencer`
 ///    assigns the next nonce (`reserved`) and signs (`signed`). `TransferJournal` commits these steps at once.
-/// 3. **Submit.** `TransactionBroadcaster` takes the transaction from the `Outbox`, and sends it to the nodes.
+/// 3. **Submit.** `TransactionBroadcaster` takes the transaction from the `Outbox`, and sends it to a node.
 ///    `SubmissionResults` records the node's answer (`submitted`).
 /// 4. **Follow.** A node announces a block to the `BlockListener`, or a round of the `Tracker` finds the block.
 ///    `ChainFollower` reads the block, and `ProvenNode` checks its proof. `BlockApplier` marks its transfers as

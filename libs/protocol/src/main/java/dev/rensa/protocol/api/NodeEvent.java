@@ -22,6 +22,8 @@ public sealed interface NodeEvent {
      * A block was connected to the canonical chain and is its tip now.
      *
      * @param receivedFrom node key of the peer that sent it, absent when this node mined it
+     * @param certified the block with its certificate in Base64, as a page of {@code /chain/certified}. Only a client with
+     *     the header {@code Prefer: blocks=certified} gets it, and only for a small block
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     record BlockConnected(
@@ -33,7 +35,8 @@ public sealed interface NodeEvent {
             String work,
             String miner,
             int transactionCount,
-            @Nullable String receivedFrom)
+            @Nullable String receivedFrom,
+            @Nullable String certified)
             implements NodeEvent {
         @Override
         public String name() {

@@ -37,6 +37,7 @@ public final class HttpEventStream implements NodeEventStream {
     private final URI address;
     private final Duration openTimeout;
     private final ObjectMapper json;
+    private boolean wantsBlocks;
 
     /** Where the stream that ended was; the next one begins there. Written by the reading thread. */
     private volatile @Nullable String lastId;
@@ -58,11 +59,20 @@ public final class HttpEventStream implements NodeEventStream {
         this.json = json;
     }
 
+    /** Asks the node to put small final blocks into their events. Call it before the first read. */
+    public HttpEventStream withCertifiedBlocks() {
+        wantsBlocks = true;
+        return this;
+    }
+
     @Override
     public void read(Runnable opened, Consumer<NodeEvent> events) throws IOException, InterruptedException {
         HttpRequest.Builder request = HttpRequest.newBuilder(address)
                 .header("Accept", "text/event-stream")
                 .timeout(openTimeout);
+        if (wantsBlocks) {
+            request.header("Prefer", "blocks=certified");
+        }
         String last = lastId;
         if (last != null) {
             request.header("Last-Event-ID", last);

@@ -80,7 +80,7 @@ public final class NodeCalls {
      *
      * @param types names of the events that are wanted, separated by commas
      */
-    public NodeEventStream events(HttpClient http, String types) {
+    public HttpEventStream events(HttpClient http, String types) {
         return new HttpEventStream(http, url, types, timeout, LENIENT);
     }
 

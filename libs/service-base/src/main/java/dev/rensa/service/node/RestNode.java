@@ -107,12 +107,14 @@ public class RestNode implements ProofSource, RemoteAssets {
 
     @Override
     public Optional<CertifiedPage> certifiedBlocks(long from, int limit) {
-        return calls.attempt(() -> {
-            ByteReader page = new ByteReader(api.certifiedChain(from, limit));
-            return new CertifiedPage(
-                    page.readFlag() ? Optional.of(Certificate.read(page)) : Optional.empty(),
-                    readAll(page, Block::read));
-        });
+        return calls.attempt(() -> readCertified(api.certifiedChain(from, limit)));
+    }
+
+    /** Decodes a page of {@code /chain/certified}. It is not proven yet. */
+    public static CertifiedPage readCertified(byte[] bytes) {
+        ByteReader page = new ByteReader(bytes);
+        return new CertifiedPage(
+                page.readFlag() ? Optional.of(Certificate.read(page)) : Optional.empty(), readAll(page, Block::read));
     }
 
     /** Reads items up to the end of a packed page. */

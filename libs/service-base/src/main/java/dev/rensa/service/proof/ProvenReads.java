@@ -11,6 +11,7 @@ import dev.rensa.service.node.NodeUnavailableException;
 import dev.rensa.service.node.ProofSource;
 import dev.rensa.service.node.RemoteAssets;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -34,6 +35,9 @@ public class ProvenReads extends UnprovenReads {
     private volatile long withholdsUntilMillis = Long.MIN_VALUE;
     private volatile long warnsFromMillis = Long.MIN_VALUE;
     private volatile boolean isClosed;
+
+    /** Bound while a thread reads blocks that this node has just pushed, by their heights. */
+    private final ScopedValue<Map<Long, ProofSource.CertifiedPage>> pushed = ScopedValue.newInstance();
 
     private record Forgery(String reason, long untilMillis) {}
 
@@ -87,6 +91,11 @@ public class ProvenReads extends UnprovenReads {
     @Override
     public Optional<byte[]> statePage(long height, byte[] after) {
         return node.statePage(height, after);
+    }
+
+    /** Runs a reader that needs no request for these pages of one block each. They are proven like any other. */
+    public void withPushed(Map<Long, ProofSource.CertifiedPage> pages, Runnable reader) {
+        ScopedValue.where(pushed, pages).run(reader);
     }
 
     /** Whether it has lately failed to give a block or a proof. */
@@ -143,7 +152,7 @@ public class ProvenReads extends UnprovenReads {
     protected final List<Block> page(long from, int limit, Supplier<List<Block>> plain) {
         return read(chain -> {
             Optional<ProofSource.CertifiedPage> page =
-                    chain.ledger().isQuorum() ? node.certifiedBlocks(from, limit) : Optional.empty();
+                    chain.ledger().isQuorum() ? certified(from, limit) : Optional.empty();
             List<Block> blocks = page.map(ProofSource.CertifiedPage::blocks).orElseGet(plain);
             if (!blocks.isEmpty()) {
                 chain.prove(
@@ -152,6 +161,10 @@ public class ProvenReads extends UnprovenReads {
             }
             return blocks;
         });
+    }
+
+    private Optional<ProofSource.CertifiedPage> certified(long from, int limit) {
+        return Optional.ofNullable(pushed.orElse(Map.of()).get(from)).or(() -> node.certifiedBlocks(from, limit));
     }
 
     /** Proves a block that was asked for by its hash. A mined one may be on a side branch, and needs only its own work. */

@@ -42,7 +42,7 @@ class HttpEventStreamTest {
     void shouldReadABlockAmongCommentsAndOtherFields() throws IOException {
         List<NodeEvent> events = read(": hello\nretry: 500\n\nid: 1\nevent: block\ndata: " + BLOCK + "\n\n");
 
-        assertThat(events).containsExactly(new BlockConnected(5, 7, "aa", "bb", 4, "9", "m", 2, null));
+        assertThat(events).containsExactly(new BlockConnected(5, 7, "aa", "bb", 4, "9", "m", 2, null, null));
     }
 
     @Test

@@ -1,5 +1,6 @@
 package dev.rensa.node.app.report;
 
+import dev.rensa.node.api.CertifiedPages;
 import dev.rensa.node.api.EventStream;
 import dev.rensa.node.api.EventType;
 import dev.rensa.node.chain.ChainView;
@@ -15,24 +16,31 @@ import dev.rensa.node.quorum.Pacemaker;
 import dev.rensa.protocol.address.Address;
 import dev.rensa.protocol.api.NodeEvent;
 import dev.rensa.protocol.block.Block;
+import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.crypto.TransactionId;
+import dev.rensa.protocol.quorum.Certificate;
 import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.protocol.verdict.Rejection;
 import dev.rensa.protocol.verdict.RejectionReason;
 import dev.rensa.protocol.work.Work;
 import dev.rensa.service.limit.RateLimitedLog;
 import java.time.InstantSource;
+import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /** Reports node events to the event stream and the counters, and logs the rare ones. */
 public final class NodeEvents implements NodeListener {
+
+    /** About 40 payments. They share the cost of a request for a larger block, which needs no Base64. */
+    private static final int MAX_PUSHED_BYTES = 8 * 1024;
 
     private static final Logger LOG = Logger.getLogger(NodeEvents.class);
 
@@ -48,6 +56,7 @@ public final class NodeEvents implements NodeListener {
     private final InstantSource clock;
     private volatile BiConsumer<PeerInfo, List<PeerAddress>> addressBook = (from, addresses) -> {};
     private volatile BiConsumer<PeerInfo, Rejection> linkEnds = (_, _) -> {};
+    private volatile Function<BlockHash, Optional<Certificate>> certificates = _ -> Optional.empty();
     private volatile Optional<Pacemaker> pacemaker = Optional.empty();
 
     public NodeEvents(
@@ -73,6 +82,11 @@ public final class NodeEvents implements NodeListener {
     /** Tells the consensus of a quorum network of pending transactions and of peers' blocks from now on. */
     public void drive(Pacemaker ofConsensus) {
         pacemaker = Optional.of(ofConsensus);
+    }
+
+    /** Lets the events of small blocks carry them with these certificates. */
+    public void certifyWith(Function<BlockHash, Optional<Certificate>> stored) {
+        certificates = stored;
     }
 
     /** The reporter for the events of quorum consensus. */
@@ -194,21 +208,8 @@ public final class NodeEvents implements NodeListener {
 
     private void publishBlock(Block block, Optional<NodeKey> from) {
         long now = clock.millis();
-        stream.publish(
-                EventType.BLOCK,
-                () -> new NodeEvent.BlockConnected(
-                        now,
-                        block.height(),
-                        block.hash().toHex(),
-                        block.header().parent().toHex(),
-                        block.header().timestampMillis(),
-                        chain.find(block.hash())
-                                .map(entry -> entry.work())
-                                .orElse(Work.ZERO)
-                                .toString(),
-                        address(block.header().miner()),
-                        block.transactions().size(),
-                        from.map(NodeKey::toString).orElse(null)));
+        stream.publish(EventType.BLOCK, () -> connected(block, from, now, null));
+        stream.publish(EventType.CERTIFIED_BLOCK, () -> connected(block, from, now, certified(block)));
         stream.publishAll(
                 EventType.TRANSACTION,
                 () -> block.transactions().stream()
@@ -221,6 +222,31 @@ public final class NodeEvents implements NodeListener {
                                 null,
                                 block.hash().toHex()))
                         .toList());
+    }
+
+    private NodeEvent connected(Block block, Optional<NodeKey> from, long now, @Nullable String certified) {
+        return new NodeEvent.BlockConnected(
+                now,
+                block.height(),
+                block.hash().toHex(),
+                block.header().parent().toHex(),
+                block.header().timestampMillis(),
+                chain.find(block.hash())
+                        .map(entry -> entry.work())
+                        .orElse(Work.ZERO)
+                        .toString(),
+                address(block.header().miner()),
+                block.transactions().size(),
+                from.map(NodeKey::toString).orElse(null),
+                certified);
+    }
+
+    private @Nullable String certified(Block block) {
+        Optional<Certificate> certificate =
+                block.size() <= MAX_PUSHED_BYTES ? certificates.apply(block.hash()) : Optional.empty();
+        return certificate
+                .map(it -> Base64.getEncoder().encodeToString(CertifiedPages.write(certificate, block.toBytes())))
+                .orElse(null);
     }
 
     private void publish(

@@ -11,14 +11,15 @@ import java.net.URI;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets the tracker read a block of a quorum network as soon as the best node announces it. An event is only a hint: the
- * tracker's rounds find every block without it. Blocks that arrive during a commit share the next one.
+ * Lets the tracker read a block of a quorum network as soon as the best node announces it. The event of a small block
+ * carries that block, which saves a request. The tracker's rounds find every block without events. Blocks that arrive during a commit share the next one.
  */
 public final class BlockListener implements AutoCloseable {
 
@@ -39,6 +40,7 @@ public final class BlockListener implements AutoCloseable {
     // Owned by the loop's thread.
     private @Nullable String url;
     private @Nullable StreamReader reader;
+    private @Nullable PushedBlocks pushed;
     private long heardHeight;
     private long upToDateMillis;
 
@@ -62,22 +64,23 @@ public final class BlockListener implements AutoCloseable {
             news.drainPermits();
             heardHeight = announced;
             upToDateMillis = clock.millis();
-            tracker.advance(heardHeight);
+            Runnable advance = () -> tracker.advance(heardHeight);
+            Optional.ofNullable(pushed).ifPresentOrElse(blocks -> blocks.use(advance), advance);
         }
     }
 
     private void keepStream() {
-        String best = nodes.network()
+        Node best = nodes.network()
                 .filter(Network::isQuorum)
                 .flatMap(_ -> nodes.usable().stream().findFirst())
-                .map(Node::url)
                 .orElse(null);
         long now = clock.millis();
         if (tracker.height() <= heardHeight) {
             upToDateMillis = now;
         }
         // A connection can die without notice, and its reader would then wait forever.
-        if (!Objects.equals(best, url) || Math.abs(now - upToDateMillis) > MAX_DELAY.toMillis()) {
+        if (!Objects.equals(best == null ? null : best.url(), url)
+                || Math.abs(now - upToDateMillis) > MAX_DELAY.toMillis()) {
             listenTo(best);
             heardHeight = tracker.height();
             upToDateMillis = now;
@@ -87,16 +90,24 @@ public final class BlockListener implements AutoCloseable {
         }
     }
 
-    private void listenTo(@Nullable String node) {
+    private void listenTo(@Nullable Node node) {
         if (reader != null) {
             reader.stop();
         }
-        url = node;
-        reader = node == null ? null : new StreamReader(streams.apply(URI.create(node)), "block-events", this::hear);
+        url = null;
+        reader = null;
+        pushed = null;
+        if (node != null) {
+            PushedBlocks blocks = new PushedBlocks(node);
+            url = node.url();
+            reader = new StreamReader(streams.apply(URI.create(url)), "block-events", event -> hear(event, blocks));
+            pushed = blocks;
+        }
     }
 
-    private void hear(NodeEvent event) {
+    private void hear(NodeEvent event, PushedBlocks blocks) {
         if (event instanceof NodeEvent.BlockConnected block) {
+            blocks.add(block);
             announced = block.height();
             news.release();
         }

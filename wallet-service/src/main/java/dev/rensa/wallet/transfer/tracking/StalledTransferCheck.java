@@ -31,6 +31,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Handles transfers that make no progress. It resumes interrupted work, resubmits lost transactions, fills nonce gaps,
@@ -94,6 +95,18 @@ final class StalledTransferCheck {
         evidence.retain(open);
         history.retain(senders.taken());
         gapFiller.retain(senders.taken(), open);
+    }
+
+    /** Submits again what one node has accepted a round ago, and no block has. No node is asked, because it could lie. */
+    void repeatLate(Network network) {
+        outbox.add(outbox.copies()
+                .late(sent -> writer.call(
+                        network.hash(),
+                        state -> sent.stream()
+                                .flatMap(each -> Stream.ofNullable(state.open().current(each.id())))
+                                .filter(each -> each.state().isUnderWay()
+                                        && state.leases().holds(each.sender()))
+                                .toList())));
     }
 
     boolean lacksHistory() {

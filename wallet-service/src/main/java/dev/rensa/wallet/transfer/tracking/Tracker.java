@@ -305,6 +305,7 @@ public final class Tracker {
     private void checkTransfers(Network network, CanonicalChain chain, Session parts, boolean hasPhaseChanged) {
         ChainFollower current = parts.follower();
         StalledTransferCheck stalled = parts.stalled();
+        stalled.repeatLate(network);
 
         long now = progress.nowMillis();
         boolean isUrgent = hasPhaseChanged || phase.state().waits().contains(RecoveryWait.REPAYMENTS);

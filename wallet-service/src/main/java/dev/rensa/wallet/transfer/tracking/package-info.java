@@ -1,7 +1,8 @@
 /// Follows the chain, and tells the writer what became of each transfer.
 ///
 /// **Blocks of a quorum network are read when a node announces them** (`BlockListener`). Such a block costs one
-/// request and one commit, in which its transfers become mined and final. Everything else stays in the tracker's
+/// commit, in which its transfers become mined and final. Only a large one also costs a request.
+/// Everything else stays in the tracker's
 /// rounds, once a second: forks, resets, stalled transfers, and blocks that no event named.
 ///
 /// **A final transfer can be reopened.** After a reorganisation deeper than the configured confirmations, the wallet

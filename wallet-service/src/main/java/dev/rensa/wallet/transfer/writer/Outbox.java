@@ -18,6 +18,7 @@ public final class Outbox {
 
     private final BlockingQueue<Transfer> queue = new LinkedBlockingQueue<>(CAPACITY);
     private final AtomicLong handled = new AtomicLong();
+    private final SecondCopies copies = new SecondCopies();
     private long added;
 
     /** Queues transfers for submission. Never waits for room. */
@@ -35,6 +36,10 @@ public final class Outbox {
     synchronized BooleanSupplier drained() {
         long due = added;
         return () -> handled.get() >= due;
+    }
+
+    public SecondCopies copies() {
+        return copies;
     }
 
     void handled(int transfers) {

@@ -20,11 +20,14 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Submits signed transfers to several nodes and reports their responses. {@code StalledTransferCheck} resubmits dropped
+ * Submits signed transfers to the best node, or to two if {@link SecondCopies} says so, and reports the responses.
+ * {@code StalledTransferCheck} resubmits dropped
  * ones, which is harmless.
  */
 public final class TransactionBroadcaster implements AutoCloseable {
@@ -138,20 +141,40 @@ public final class TransactionBroadcaster implements AutoCloseable {
         List<Transaction> transactions =
                 transfers.stream().map(Transfer::transaction).toList();
         AtomicReference<@Nullable NodeUnavailableException> failure = new AtomicReference<>();
-        List<BatchView> answers = nodes.callSeveral(node -> {
+        Function<Node, BatchView> call = node -> {
             try {
                 return node.submit(transactions);
             } catch (NodeUnavailableException e) {
                 failure.updateAndGet(other -> other instanceof SubmissionRefusedException ? other : e);
                 throw e;
             }
-        });
+        };
+        List<BatchView> answers = isOneNodeEnough() ? submitOnce(transfers, call) : nodes.callSeveral(call);
         NodeUnavailableException why = failure.get();
         if (!answers.isEmpty()) {
             results.record(report(transfers, answers));
         } else if (why != null) {
             results.record(report(transfers, why));
         }
+    }
+
+    /** On a mining network, a missing block says nothing about the node for a long time. */
+    private boolean isOneNodeEnough() {
+        return nodes.network().filter(Network::isQuorum).isPresent()
+                && !outbox.copies().areWanted()
+                && nodes.usable().size() > 1;
+    }
+
+    /** The refusal of one node does not count. */
+    private List<BatchView> submitOnce(List<Transfer> transfers, Function<Node, BatchView> call) {
+        List<BatchView> first = nodes.callBest(1, call);
+        if (first.stream().allMatch(answer -> answer.rejections().isEmpty())) {
+            outbox.copies().sentOnce(transfers);
+            return first;
+        }
+        return Stream.concat(nodes.callSeveral(call).stream(), first.stream())
+                .limit(Nodes.SUBMISSION_COPIES)
+                .toList();
     }
 
     /** No node checked the transactions. */

@@ -4,6 +4,8 @@ import static dev.rensa.fixture.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rensa.protocol.api.NodeEvent;
+import dev.rensa.protocol.block.Block;
+import dev.rensa.protocol.codec.ByteWriter;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.service.node.NodeEventStream;
@@ -12,6 +14,7 @@ import dev.rensa.wallet.books.BookStore;
 import dev.rensa.wallet.books.Bookkeeper;
 import dev.rensa.wallet.fixture.FakeChain;
 import dev.rensa.wallet.fixture.FakeNode;
+import dev.rensa.wallet.fixture.FakeProofs;
 import dev.rensa.wallet.fixture.TestClock;
 import dev.rensa.wallet.fixture.WalletBench;
 import dev.rensa.wallet.key.Account;
@@ -19,6 +22,7 @@ import dev.rensa.wallet.node.AccountViews;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferState;
 import java.nio.file.Path;
+import java.util.Base64;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -75,6 +79,47 @@ class FastBlocksTest {
 
             until(() -> bench.isIn(transfer, TransferState.FINAL));
             assertThat(node.requests() - before).isEqualTo(1);
+        }
+    }
+
+    @Test
+    void shouldMakeAPaymentFinalWithoutARequestWhenItsBlockIsPushed() {
+        Transfer transfer = submitted();
+        try (var _ = listener()) {
+            int before = node.requests();
+
+            Block block = chain.mine();
+            push(certified(block, block));
+
+            until(() -> bench.isIn(transfer, TransferState.FINAL));
+            assertThat(node.requests()).isEqualTo(before);
+        }
+    }
+
+    @Test
+    void shouldAskForAPushedBlockThatCannotBeRead() {
+        Transfer transfer = submitted();
+        try (var _ = listener()) {
+            chain.mine();
+            push("AQ==");
+
+            until(() -> bench.isIn(transfer, TransferState.FINAL));
+        }
+    }
+
+    @Test
+    void shouldNotBelieveAPushedBlockThatTheValidatorsHaveNotSigned() {
+        Block earlier = chain.mine();
+        bench.round();
+        Transfer transfer = submitted();
+        try (var _ = listener()) {
+            Block block = chain.mine();
+            node.setDown(true);
+
+            push(certified(block, earlier));
+
+            until(() -> tracker.progress().failure().isPresent());
+            assertThat(bench.current(transfer).state()).isEqualTo(TransferState.SUBMITTED);
         }
     }
 
@@ -207,7 +252,19 @@ class FastBlocksTest {
     }
 
     private void announce(int stream) {
-        streams.get(stream).add(new NodeEvent.BlockConnected(0, chain.height(), "", "", 0, "", "", 0, null));
+        streams.get(stream).add(new NodeEvent.BlockConnected(0, chain.height(), "", "", 0, "", "", 0, null, null));
+    }
+
+    private void push(String page) {
+        streams.getFirst().add(new NodeEvent.BlockConnected(0, chain.height(), "", "", 0, "", "", 0, null, page));
+    }
+
+    private String certified(Block block, Block signed) {
+        ByteWriter page = new ByteWriter(block.size());
+        page.writeFlag(true);
+        FakeProofs.certificate(chain.network(), signed.header()).write(page);
+        return Base64.getEncoder()
+                .encodeToString(page.writeBytes(block.toBytes()).toBytes());
     }
 
     private static void until(BooleanSupplier condition) {
