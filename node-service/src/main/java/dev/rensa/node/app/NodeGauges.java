@@ -11,6 +11,7 @@ import dev.rensa.node.peer.Traffic;
 import dev.rensa.node.quorum.ConsensusRole;
 import dev.rensa.node.quorum.QuorumNode;
 import dev.rensa.node.quorum.rules.RulesStatus;
+import dev.rensa.node.store.RocksStorage;
 import dev.rensa.protocol.api.standstill.StandstillCode;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
@@ -52,6 +53,7 @@ final class NodeGauges {
                 "How long the writer's current task has been running",
                 () -> node.writer.busyMillis() / 1_000.0);
         registerChain();
+        registerStore(node.store.storage);
         registerSync();
         registerMempool(node.logic.mempool);
         registerPeers(node.peers.transport);
@@ -59,6 +61,15 @@ final class NodeGauges {
         registerQuorum();
         registerRules();
         registerMembers();
+    }
+
+    private void registerStore(RocksStorage storage) {
+        FunctionCounter.builder("rensa.store.writes", storage, RocksStorage::writes)
+                .description("Atomic writes to the ledger's store")
+                .register(registry);
+        FunctionCounter.builder("rensa.store.syncs", storage, RocksStorage::syncs)
+                .description("Times that the ledger's store has waited for the disk")
+                .register(registry);
     }
 
     private void registerMembers() {
@@ -172,6 +183,9 @@ final class NodeGauges {
                 "rensa.lab.faults",
                 "Links that the lab disturbs",
                 () -> node.peers.lab.map(lab -> lab.faults().size()).orElse(0));
+        FunctionCounter.builder("rensa.peers.messages", transport.traffic(), Traffic::sentMessages)
+                .description("Messages sent to other nodes")
+                .register(registry);
         // The message types limit the number of series.
         for (String type : Traffic.types()) {
             traffic("sent", type, it -> it.sentBytes(type));

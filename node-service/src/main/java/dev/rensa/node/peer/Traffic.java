@@ -20,6 +20,7 @@ public final class Traffic {
 
     private final List<LongAdder> sent = adders();
     private final List<LongAdder> received = adders();
+    private final LongAdder sentMessages = new LongAdder();
 
     private static List<LongAdder> adders() {
         return Stream.generate(LongAdder::new).limit(TYPES.size()).toList();
@@ -38,8 +39,14 @@ public final class Traffic {
         return received.get(TYPES.indexOf(type)).sum();
     }
 
+    /** The number of sent messages of all types. */
+    public long sentMessages() {
+        return sentMessages.sum();
+    }
+
     /** Counts a frame that was written. */
     void sent(byte[] frame) {
+        sentMessages.increment();
         add(sent, FrameType.ofNumber(frame[Integer.BYTES] & 0xff), frame.length);
     }
 

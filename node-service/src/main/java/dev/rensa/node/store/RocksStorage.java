@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
@@ -47,6 +48,8 @@ public final class RocksStorage implements ChainStorage {
     private final SyncMark synced;
     private final Reclaimer reclaimer;
     private final ParallelReads parallelReads = new ParallelReads();
+    private final LongAdder writeCount = new LongAdder();
+    private final LongAdder syncCount = new LongAdder();
 
     /** Readers share this lock; closing takes it exclusively, since using a closed native object ends the process. */
     private final ReadWriteLock lifetime = new ReentrantReadWriteLock();
@@ -190,6 +193,7 @@ public final class RocksStorage implements ChainStorage {
                     }
                 }
                 database.write(logged, writes);
+                writeCount.increment();
             }
             return true;
         });
@@ -212,9 +216,20 @@ public final class RocksStorage implements ChainStorage {
         use(() -> {
             long newest = database.getLatestSequenceNumber();
             database.syncWal();
+            syncCount.increment();
             synced.advance(newest);
             return true;
         });
+    }
+
+    /** The number of commits since the store was opened. */
+    public long writes() {
+        return writeCount.sum();
+    }
+
+    /** How often the store has waited for the disk since it was opened. */
+    public long syncs() {
+        return syncCount.sum();
     }
 
     @Override
