@@ -23,7 +23,9 @@ Options, with the parts that they apply to:
                       disk: payments of a step (default 5000)
   --warm-ups N        sales: most rounds that wait for quiet JIT compilers (default 60);
                       finality: rounds that are not counted (default 10)
-  --rows NAMES        sales: transfers for plain payments, main for sales by card (default transfers,main)
+  --rows NAMES        sales: transfers for plain payments, main for sales by card (default transfers,main);
+                      counts only counts the steps of a payment, which is quick
+  --clients NUMBERS   sales: the loads of the row counts (default 256,1)
   --databases NAMES   sales: databases of the wallet (default sqlite,postgresql)
   --against FOLDER    sales: a packaged checkout, or none (default: the last release, built once; none with --quick)
   --markdown FILE     also write the figures as a table; it replaces only such a table

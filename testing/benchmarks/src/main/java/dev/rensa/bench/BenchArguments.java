@@ -43,6 +43,9 @@ final class BenchArguments {
     @Option(names = "--rows", split = ",", defaultValue = "transfers,main")
     private List<SalesPlan.Row> rows = new ArrayList<>();
 
+    @Option(names = "--clients", split = ",", defaultValue = "256,1")
+    private List<Integer> clients = new ArrayList<>();
+
     @Option(names = "--warm-ups")
     private @Nullable Integer warmUps;
 
@@ -81,6 +84,7 @@ final class BenchArguments {
                 new SalesPlan(
                         databases.stream().distinct().toList(),
                         rows.stream().distinct().toList(),
+                        clients,
                         quick ? 300 : 2_000,
                         Duration.ofSeconds(requireNonNullElse(seconds, quick ? 3 : 60)),
                         requireNonNullElse(warmUps, quick ? 1 : 60),

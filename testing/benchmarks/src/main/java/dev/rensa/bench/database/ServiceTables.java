@@ -3,6 +3,13 @@ package dev.rensa.bench.database;
 import dev.rensa.network.cluster.Await;
 import dev.rensa.service.database.Database;
 import dev.rensa.service.database.Sql;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
@@ -21,6 +28,11 @@ public record ServiceTables(String url) {
     private static final String POSTGRESQL_SIZES =
             "SELECT relname, pg_total_relation_size(relid) FROM pg_stat_user_tables";
 
+    private static final String SQLITE_PREFIX = "jdbc:sqlite:";
+
+    /** The field iChange in the header of the write-ahead log's index. */
+    private static final int SQLITE_COMMITS_OFFSET = 8;
+
     /** Long enough to book a million payments. */
     private static final Duration BOUND = Duration.ofMinutes(30);
 
@@ -37,6 +49,20 @@ public record ServiceTables(String url) {
     /** The first value of a query; 0 without a row. */
     public long number(String query) {
         return with(sql -> sql.number(query));
+    }
+
+    /** A number that grows by one with each transaction that has written. */
+    public long commits() {
+        if (!isSqlite()) {
+            return number("SELECT pg_snapshot_xmax(pg_current_snapshot())::text::bigint");
+        }
+        try (InputStream index = Files.newInputStream(Path.of(url.substring(SQLITE_PREFIX.length()) + "-shm"))) {
+            return ByteBuffer.wrap(index.readNBytes(SQLITE_COMMITS_OFFSET + Integer.BYTES))
+                    .order(ByteOrder.nativeOrder())
+                    .getInt(SQLITE_COMMITS_OFFSET);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /** Waits until a wallet's books have a block. */
@@ -70,7 +96,7 @@ public record ServiceTables(String url) {
     }
 
     private boolean isSqlite() {
-        return url.startsWith("jdbc:sqlite");
+        return url.startsWith(SQLITE_PREFIX);
     }
 
     private <T> T with(Database.Call<T> call) {

@@ -15,6 +15,9 @@ record PairedRounds(List<Rounds<SalesRound>> versions, ToDoubleFunction<SalesRou
         if (versions.size() == 1) {
             return current;
         }
+        if (Double.isNaN(versions.getLast().median(figure))) {
+            return current.withNote("the baseline does not count this");
+        }
         Rounds<Double> ratios = ratios();
         return current.withNote("%.2f × (%s) the %s of the baseline"
                 .formatted(

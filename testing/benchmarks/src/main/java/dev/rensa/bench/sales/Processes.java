@@ -6,6 +6,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Some processes that this benchmark has started. */
@@ -37,11 +39,21 @@ record Processes(List<Long> ids) {
 
     /** Bytes of their calls to write, also to sockets; 0 on systems other than Linux. */
     double writtenBytes() {
+        return inputOutput("wchar:");
+    }
+
+    /** Their calls to write, also to sockets; 0 on systems other than Linux. */
+    double writeCalls() {
+        return inputOutput("syscw:");
+    }
+
+    /** How often each running thread has gone to sleep, by its id; empty on systems other than Linux. */
+    Map<Long, Long> wakeUpsByThread() {
         return ids.stream()
-                .flatMap(id -> read(Path.of("/proc/" + id + "/io")).lines())
-                .filter(line -> line.startsWith("wchar:"))
-                .mapToLong(line -> Long.parseLong(line.replaceAll("\\D", "")))
-                .sum();
+                .flatMap(id -> threads(id).stream())
+                .collect(Collectors.toMap(
+                        thread -> Long.valueOf(String.valueOf(thread.getFileName())),
+                        thread -> number(thread.resolve("status"), "voluntary_ctxt_switches:")));
     }
 
     /** Sends a signal such as {@code STOP}. A process that has just ended is no error. */
@@ -62,15 +74,35 @@ record Processes(List<Long> ids) {
         }
     }
 
+    private double inputOutput(String name) {
+        return ids.stream()
+                .mapToLong(id -> number(Path.of("/proc/" + id + "/io"), name))
+                .sum();
+    }
+
+    /** The number in the line that begins with this name; 0 without such a line. */
+    private static long number(Path file, String name) {
+        return read(file)
+                .lines()
+                .filter(line -> line.startsWith(name))
+                .mapToLong(line -> Long.parseLong(line.replaceAll("\\D", "")))
+                .sum();
+    }
+
     private static long compilerMillis(long id) {
+        // Linux keeps 15 characters of "C2 CompilerThread0".
+        return threads(id).stream()
+                .map(thread -> read(thread.resolve("stat")))
+                .filter(stat -> stat.contains(" CompilerThre"))
+                .mapToLong(stat -> millis(stat, OWN_TIME))
+                .sum();
+    }
+
+    private static List<Path> threads(long id) {
         try (Stream<Path> threads = Files.list(Path.of("/proc/" + id + "/task"))) {
-            // Linux keeps 15 characters of "C2 CompilerThread0".
-            return threads.map(thread -> read(thread.resolve("stat")))
-                    .filter(stat -> stat.contains(" CompilerThre"))
-                    .mapToLong(stat -> millis(stat, OWN_TIME))
-                    .sum();
+            return threads.toList();
         } catch (IOException endedOrNotLinux) {
-            return 0;
+            return List.of();
         }
     }
 

@@ -20,6 +20,7 @@ public final class SalesBench {
     private static final int ROUNDS = 7;
     private static final int FIRST_ROUNDS = 6;
     private static final int LIGHT_ROUNDS = 5;
+    private static final int COUNTED_ROUNDS = 3;
     private static final List<Integer> FEW_CLIENTS = List.of(1, 8, 32);
     private static final List<Integer> STEADY_RATES = List.of(50, 500);
 
@@ -54,6 +55,7 @@ public final class SalesBench {
                     paymentsAtLightLoad(turns);
                 }
                 case MAIN -> atFullLoad(turns, "sales", SaleKind.SPEND_AND_EARN);
+                case COUNTS -> plan.countedClients().forEach(clients -> countOnly(turns, clients));
             }
             turns.each(network -> network.name() + ": " + network.checkLedger()).forEach(report::progress);
         }
@@ -85,6 +87,7 @@ public final class SalesBench {
         addMedian(name + ", the wallet's CPU time each", "ms", rounds, round -> round.perSale(Usage::walletMillis));
         addMedian(name + ", written each", "KB", rounds, round -> round.perSale(Usage::bytes) / 1e3);
         addMedian(name + ", JIT compilers' share of the CPU time", "%", rounds, round -> 100 * round.compilersShare());
+        addSteps(load, rounds);
         addMemory(
                 name + ", resident memory, wallet",
                 turns.each(network -> network.wallet().residentMebibytes()));
@@ -123,19 +126,39 @@ public final class SalesBench {
     }
 
     private void withWaitingClients(Turns turns, int clients) {
-        String load = clients == 1 ? "1 client" : clients + " clients";
+        String load = load(clients);
         List<Rounds<SalesRound>> rounds = lightRounds(
                 turns,
                 load,
+                LIGHT_ROUNDS,
                 network -> network.sell(SaleKind.TRANSFER, clients, plan.round().dividedBy(2)));
         addMedian("payments, " + load, "/s", rounds, SalesRound::perSecond);
         addMedian("payments, " + load + ", time to final, p50", "ms", rounds, SalesRound::p50Millis);
+        if (clients == 1) {
+            addSteps("payments, " + load, rounds);
+        }
+    }
+
+    private void countOnly(Turns turns, int clients) {
+        Function<ShopNetwork, SalesRound> round = network -> network.sell(SaleKind.TRANSFER, clients, plan.round());
+        turns.each(round);
+        addSteps("payments, " + load(clients), lightRounds(turns, load(clients), COUNTED_ROUNDS, round));
+    }
+
+    private static String load(int clients) {
+        return clients == 1 ? "1 client" : clients + " clients";
+    }
+
+    private void addSteps(String load, List<Rounds<SalesRound>> versions) {
+        for (Step step : Step.values()) {
+            addMedian(load + ", each: " + step.title, step.unit, versions, round -> round.perSale(step));
+        }
     }
 
     private void atSteadyRate(Turns turns, int rate) {
         String load = rate + " payments/s";
-        List<Rounds<SalesRound>> rounds =
-                lightRounds(turns, load, network -> network.sellAtRate(SaleKind.TRANSFER, rate, plan.round()));
+        List<Rounds<SalesRound>> rounds = lightRounds(
+                turns, load, LIGHT_ROUNDS, network -> network.sellAtRate(SaleKind.TRANSFER, rate, plan.round()));
         addMedian("time to final at " + load + ", p50", "ms", rounds, SalesRound::p50Millis);
         addMedian("time to final at " + load + ", p99", "ms", rounds, SalesRound::p99Millis);
         addMedian("blocks per second at " + load, "", rounds, each -> each.used(Usage::blocks) / each.seconds());
@@ -144,8 +167,9 @@ public final class SalesBench {
     }
 
     /** Each turn begins with uncounted transfers, because the timeouts after a suspension would decide the p99. */
-    private List<Rounds<SalesRound>> lightRounds(Turns turns, String name, Function<ShopNetwork, SalesRound> round) {
-        return turns.rounds(LIGHT_ROUNDS, network -> {
+    private List<Rounds<SalesRound>> lightRounds(
+            Turns turns, String name, int count, Function<ShopNetwork, SalesRound> round) {
+        return turns.rounds(count, network -> {
             network.sell(SaleKind.TRANSFER, 1, plan.round().dividedBy(5));
             return shown(name, network, round.apply(network));
         });

@@ -10,6 +10,7 @@ import java.util.Optional;
 /**
  * What the part {@code sales} measures.
  *
+ * @param countedClients the loads of {@link Row#COUNTS}
  * @param warmUp the first load of each version, which is reported apart. A round takes a sixth of it
  * @param maxWarmUpRounds how many further rounds may wait for the compilers
  * @param release a packaged checkout to compare with
@@ -17,6 +18,7 @@ import java.util.Optional;
 public record SalesPlan(
         List<Store> databases,
         List<Row> rows,
+        List<Integer> countedClients,
         int customers,
         Duration warmUp,
         int maxWarmUpRounds,
@@ -37,7 +39,9 @@ public record SalesPlan(
         /** Plain payments of coins, by many clients and by few. */
         TRANSFERS,
         /** Sales by card that spend and earn points. */
-        MAIN
+        MAIN,
+        /** Plain payments, of which only the steps are counted. That needs no quiet machine, and little time. */
+        COUNTS
     }
 
     /** Whether the release is not packaged yet. */

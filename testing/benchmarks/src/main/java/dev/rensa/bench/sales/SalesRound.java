@@ -1,5 +1,6 @@
 package dev.rensa.bench.sales;
 
+import java.util.Map;
 import java.util.function.ToDoubleFunction;
 
 /** The figures of a time in which tills have sold. */
@@ -16,7 +17,8 @@ record SalesRound(int sales, double seconds, double p50Millis, double p99Millis,
             double nodesMillis,
             double compilersMillis,
             double bytes,
-            long blocks) {
+            long blocks,
+            Map<Step, Double> steps) {
 
         /** The CPU time of all services, without their compilers. */
         double servicesMillis() {
@@ -35,6 +37,10 @@ record SalesRound(int sales, double seconds, double p50Millis, double p99Millis,
     /** The compilers' share of the services' CPU time. It is negative if a compiler thread has ended. */
     double compilersShare() {
         return used(Usage::compilersMillis) / (used(Usage::compilersMillis) + used(Usage::servicesMillis));
+    }
+
+    double perSale(Step step) {
+        return perSale(usage -> usage.steps().getOrDefault(step, Double.NaN));
     }
 
     double perSale(ToDoubleFunction<Usage> what) {

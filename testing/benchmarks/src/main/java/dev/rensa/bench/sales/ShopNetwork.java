@@ -35,6 +35,7 @@ final class ShopNetwork implements AutoCloseable {
     private final LocalWallet wallet;
     private final Shops shops;
     private final Tills tills;
+    private final StepCounter steps;
     private final long firstHeight;
 
     /** A suspended process would outlive Ctrl+C. */
@@ -55,7 +56,7 @@ final class ShopNetwork implements AutoCloseable {
         try {
             wallet = network.startWithWallet(settings);
             shops = new Shops(wallet, network.fundedWallet("issuer"), customers);
-            if (row == SalesPlan.Row.TRANSFERS) {
+            if (row != SalesPlan.Row.MAIN) {
                 shops.giveCoins(network.fundedWallet("bank"));
             }
             firstHeight = leadingNode().status().height() + 1;
@@ -64,6 +65,7 @@ final class ShopNetwork implements AutoCloseable {
             throw e;
         }
         tills = new Tills(shops);
+        steps = new StepCounter(wallet, nodes(), tables);
     }
 
     String name() {
@@ -140,7 +142,8 @@ final class ShopNetwork implements AutoCloseable {
                 nodeProcesses().cpuMillis(),
                 walletProcesses().compilersMillis() + nodeProcesses().compilersMillis(),
                 walletProcesses().writtenBytes() + server.writtenBytes(),
-                nodes().getFirst().client().status().height());
+                nodes().getFirst().client().status().height(),
+                steps.read());
     }
 
     private Processes walletProcesses() {

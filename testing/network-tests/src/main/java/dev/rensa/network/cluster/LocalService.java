@@ -132,7 +132,11 @@ public abstract class LocalService {
 
     /** A gauge or counter of its metrics page, summed over all series with this beginning. */
     public double metric(String seriesPrefix) {
-        return running().metric(managementPort, seriesPrefix);
+        return metrics().sum(seriesPrefix);
+    }
+
+    public MetricsPage metrics() {
+        return running().metrics(managementPort);
     }
 
     /** Resident memory in MiB. */

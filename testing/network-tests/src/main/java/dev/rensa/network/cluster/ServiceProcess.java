@@ -92,22 +92,20 @@ public final class ServiceProcess {
         return process.pid();
     }
 
-    double metric(int managementPort, String seriesPrefix) {
+    MetricsPage metrics(int managementPort) {
         try {
             HttpRequest request = HttpRequest.newBuilder(
                             URI.create("http://127.0.0.1:" + managementPort + "/q/metrics"))
                     .timeout(Duration.ofSeconds(10))
                     .build();
-            return HTTP.send(request, HttpResponse.BodyHandlers.ofLines())
+            return new MetricsPage(HTTP.send(request, HttpResponse.BodyHandlers.ofLines())
                     .body()
-                    .filter(line -> line.startsWith(seriesPrefix))
-                    .mapToDouble(line -> Double.parseDouble(line.substring(line.lastIndexOf(' ') + 1)))
-                    .sum();
+                    .toList());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            return Double.NaN;
+            throw new IllegalStateException("interrupted while reading metrics", e);
         }
     }
 
