@@ -582,7 +582,7 @@ class RensaCliTest {
                 .contains(
                         "payment 1.5 RNS cafe rns1phanako",
                         "payment 2 RNS cafe rns1phanako fee 1,000 RNS",
-                        "reclaim 7 POINT hanako rns1pcafe");
+                        "reclaim 7 POINT rns1phanako rns1pcafe");
     }
 
     @Test

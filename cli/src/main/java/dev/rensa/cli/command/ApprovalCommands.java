@@ -115,10 +115,8 @@ public final class ApprovalCommands {
                         part.kind(),
                         part.amount(),
                         part.symbol(),
-                        part.from()
-                                .map(session.names()::nameOf)
-                                .orElse(part.kind().equals("release") ? "" : wallet),
                         // A beginning or a name could be imitated.
+                        part.from().orElse(part.kind().equals("release") ? "" : wallet),
                         part.to().orElse(""),
                         part.memo(),
                         terms(approval, session),

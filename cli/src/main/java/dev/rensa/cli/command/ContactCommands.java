@@ -1,5 +1,7 @@
 package dev.rensa.cli.command;
 
+import org.jspecify.annotations.Nullable;
+import java.util.Optional;
 import dev.rensa.cli.session.WalletSession;
 import dev.rensa.cli.terminal.CommandFailure;
 import dev.rensa.cli.terminal.ExitStatus;
@@ -27,8 +29,8 @@ public final class ContactCommands {
     static void add(
             @Parameters(index = "0", paramLabel = "NAME", description = "its name") String written,
             @Parameters(index = "1", paramLabel = "ADDRESS", description = "its address") String address,
-            @Option(names = "--note", defaultValue = "", paramLabel = "TEXT", description = "for your own use")
-                    String note,
+            @Option(names = "--note", paramLabel = "TEXT", description = "for your own use (default: the present one)")
+                    @Nullable String given,
             @Mixin WalletSession session) {
         String name = written.strip();
         if (session.names().wallets(name).stream()
@@ -40,6 +42,9 @@ public final class ContactCommands {
                 .filter(old -> !old.address().equals(address))
                 .ifPresent(old ->
                         session.terminal().confirm(name + " has the address " + old.address() + ". Replace it?"));
+        String note = Optional.ofNullable(given)
+                .or(() -> session.names().contact(name).map(SavedContact::note))
+                .orElse("");
         session.terminal()
                 .result(session.rensa()
                         .contacts()

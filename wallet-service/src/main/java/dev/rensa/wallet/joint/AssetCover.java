@@ -1,5 +1,12 @@
 package dev.rensa.wallet.joint;
 
+import dev.rensa.protocol.address.Address;
+import dev.rensa.protocol.api.route.AssetApi;
+import java.util.stream.Collectors;
+import dev.rensa.service.node.NodeRefusalException;
+import dev.rensa.wallet.node.Nodes;
+import java.util.Optional;
+import dev.rensa.wallet.node.Node;
 import dev.rensa.protocol.api.asset.LotsView;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.execution.LotChange;
@@ -18,26 +25,26 @@ import org.jspecify.annotations.Nullable;
 final class AssetCover {
 
     private final PublicKey account;
-    private final Assets assets;
+    private final Nodes nodes;
     private boolean wasAsked;
-    private @Nullable LotsView lots;
+    private @Nullable Stock stock;
 
-    AssetCover(PublicKey account, Assets assets) {
+    /** The unexpired lots before a nonce. */
+    private record Stock(long nextNonce, Map<LotKey, BigInteger> lots) {}
+
+    AssetCover(PublicKey account, Nodes nodes) {
         this.account = account;
-        this.assets = assets;
+        this.nodes = nodes;
     }
 
     /** Whether a proposal takes more from a lot than the earlier ones leave. Of rivals, the oldest one counts. */
     boolean lacks(StoredProposal proposal, List<StoredProposal> earlier) {
         List<LotChange> own = changes(proposal);
-        LotsView view = own.stream().anyMatch(each -> each.change() < 0) ? lots() : null;
-        if (view == null || view.next() != null || view.nextNonce() > proposal.nonce()) {
+        Stock view = own.stream().anyMatch(each -> each.change() < 0) ? stock() : null;
+        if (view == null || view.nextNonce() > proposal.nonce()) {
             return false;
         }
-        Map<LotKey, BigInteger> left = new HashMap<>();
-        view.lots().stream()
-                .filter(lot -> !lot.expired())
-                .forEach(lot -> left.put(Assets.key(account, lot), BigInteger.valueOf(lot.amount())));
+        Map<LotKey, BigInteger> left = new HashMap<>(view.lots());
         Set<Long> nonces = new HashSet<>();
         for (StoredProposal each : earlier) {
             if (each.nonce() >= view.nextNonce() && nonces.add(each.nonce())) {
@@ -63,15 +70,25 @@ final class AssetCover {
                 .toList();
     }
 
-    private @Nullable LotsView lots() {
+    private @Nullable Stock stock() {
         if (!wasAsked) {
             wasAsked = true;
-            try {
-                lots = assets.lots(account, null);
-            } catch (NodeUnavailableException _) {
-                // Members can read and sign without a node.
-            }
+            stock = nodes.usable().stream().findFirst().flatMap(this::read).orElse(null);
         }
-        return lots;
+        return stock;
+    }
+
+    /** Reads one page. Whatever the node answers, members can read and sign, and the node stays in use for payments. */
+    private Optional<Stock> read(Node node) {
+        try {
+            String address = new Address(nodes.requireNetwork().addressPrefix(), account).toString();
+            LotsView page = node.lots(address, null, null, AssetApi.MAX_LOTS);
+            Map<LotKey, BigInteger> lots = page.lots().stream()
+                    .filter(lot -> !lot.expired())
+                    .collect(Collectors.toMap(lot -> Assets.key(account, lot), lot -> BigInteger.valueOf(lot.amount())));
+            return page.next() == null ? Optional.of(new Stock(page.nextNonce(), lots)) : Optional.empty();
+        } catch (NodeRefusalException | RuntimeException _) {
+            return Optional.empty();
+        }
     }
 }

@@ -34,7 +34,7 @@ import java.util.Optional;
 @Singleton
 public final class OutcomeReader {
 
-    /** So many of an account's latest transactions are looked for when a member adds it. */
+    /** So many of an account's latest transactions are looked for when a member adds it, and all recent ones. */
     private static final int HISTORY = 20;
 
     private static final int MAX_BLOCKS_PER_STEP = 200;
@@ -111,7 +111,7 @@ public final class OutcomeReader {
             }
             // With fast blocks every step finds new ones, so the search must not wait for a step without any.
             return accounts.find(account.id())
-                    .filter(now -> now.coverage().equals(reached) && lacksTransactions(now, proposals))
+                    .filter(now -> now.coverage().equals(reached) && lacksTransactions(now))
                     .map(now -> searchOlder(now, chain, retries))
                     .orElse(false);
         } catch (RuntimeException e) {
@@ -171,34 +171,41 @@ public final class OutcomeReader {
         return block.height() > tip.height() || !chain.has(block);
     }
 
-    /** Whether the wallet knows the account's transactions since a time. It first takes one step. */
+    /** Takes one step, and tells whether the search for older blocks has passed a time or has ended. */
     boolean hasReadSince(JointAccount known, long sinceMillis) {
         var _ = step(known, false);
         JointAccount account = accounts.find(known.id()).orElseThrow(JointAccounts::unknown);
-        return !lacksNewer(account) && !(isSearching(account) && mayLackBlocksSince(account, sinceMillis));
+        return !isSearching(account) || !mayLackBlocksSince(account, sinceMillis);
     }
 
-    /** A position that is not proven is the node's own word, so it says nothing about what the wallet has read. */
-    private boolean lacksNewer(JointAccount account) {
+    /** Whether a node reports later transactions than the wallet has read.
+     * A position that is not proven is the node's own word, so it says nothing about what the wallet has read. */
+    static boolean lacksNewer(JointAccount account, ProposalStore proposals) {
         JointAccount.Claim claim = account.claim();
         AccountPosition position = AccountPosition.of(account, proposals);
-        return claim.height() > account.coverage().tip().height()
-                && claim.nextNonce() > (position.isProven() ? position.nextNonce() : 0);
+        return position.isProven()
+                ? claim.nextNonce() > position.nextNonce()
+                : claim.nextNonce() > 0 && claim.height() > account.coverage().tip().height();
     }
 
     private boolean isSearching(JointAccount account) {
-        return !account.coverage().lacksOlder() && lacksTransactions(account, proposals);
+        return !account.coverage().lacksOlder() && lacksTransactions(account);
     }
 
+    /** Nobody waits for blocks that the answering nodes have deleted. */
     private boolean mayLackBlocksSince(JointAccount account, long sinceMillis) {
-        return nodes.chain()
-                .flatMap(chain -> chain.block(account.coverage().from() - 1))
-                .map(newestUnread -> newestUnread.header().timestampMillis() >= sinceMillis)
-                .orElse(true);
+        CanonicalChain chain = nodes.chain().orElseThrow(() -> new NodeUnavailableException("no node is usable"));
+        long from = account.coverage().from();
+        try {
+            return chain.block(from - 1).filter(newest -> newest.header().timestampMillis() >= sinceMillis).isPresent()
+                    && chain.block(Math.max(1, from - MAX_BLOCKS_PER_STEP)).isPresent();
+        } catch (UnknownHistoryException _) {
+            return false;
+        }
     }
 
     /** Whether a block below the coverage has a transaction that the wallet needs, or could hide one. */
-    private static boolean lacksTransactions(JointAccount account, ProposalStore proposals) {
+    private boolean lacksTransactions(JointAccount account) {
         Coverage coverage = account.coverage();
         AccountPosition position = AccountPosition.of(account, proposals);
         // A transaction that a node has just reported may be in a block that the tracker has yet to read.
@@ -211,7 +218,12 @@ public final class OutcomeReader {
         long from = Math.min(
                 Math.max(0, next - HISTORY),
                 proposals.firstUndecidedNonce(account).orElse(next));
-        return proposals.countCarriedOut(account, from, next) < next - from || (next > 0 && !position.isProven());
+        return proposals.countCarriedOut(account, from, next) < next - from || (next > 0 && !position.isProven())
+                || proposals.firstCarriedOut(account).filter(first -> first.nonce() > 0 && isRecent(first)).isPresent();
+    }
+
+    private boolean isRecent(StoredProposal proposal) {
+        return proposal.seenAtMillis() >= clock.millis() - ProposalStandings.LATELY.toMillis();
     }
 
     private boolean searchOlder(JointAccount account, CanonicalChain chain, boolean retries) {

@@ -92,7 +92,7 @@ public final class ProposalStandings {
     }
 
     private Context context(JointAccount account) {
-        return new Context(account, position(account), proposals.open(account), new AssetCover(account.key(), assets));
+        return new Context(account, position(account), proposals.open(account), new AssetCover(account.key(), nodes));
     }
 
     private ProposalStanding of(StoredProposal proposal, Context context) {
@@ -135,9 +135,13 @@ public final class ProposalStandings {
                 .filter(other -> other.nonce() < proposal.nonce())
                 .toList();
         long timeMillis = nodes.ledger().map(StatusView.LedgerView::timeMillis).orElseGet(clock::millis);
+        long nextHeight = account.coverage().tip().height() + 1;
+        List<StoredProposal> payable = earlier.stream()
+                .filter(other -> !Drafts.isLate(other.draft(), nextHeight, timeMillis))
+                .toList();
         Map<Warning, Boolean> applies = Map.of(
                 Warning.LATE,
-                Drafts.isLate(proposal.draft(), account.coverage().tip().height() + 1, timeMillis),
+                Drafts.isLate(proposal.draft(), nextHeight, timeMillis),
                 Warning.RIVAL,
                 others.stream().anyMatch(other -> other.nonce() == proposal.nonce()),
                 Warning.BEHIND_CHANGE,
@@ -145,9 +149,9 @@ public final class ProposalStandings {
                 Warning.WAITS,
                 proposal.nonce() > next,
                 Warning.LACKS_COINS,
-                lacksCoins(proposal, earlier, account.claim().balance()),
+                lacksCoins(proposal, payable, account.claim().balance()),
                 Warning.LACKS_ASSETS,
-                context.cover().lacks(proposal, earlier),
+                context.cover().lacks(proposal, payable),
                 Warning.REPEATS,
                 !proposal.draft().blank().isCancellation()
                         && recentTwins(account, proposal.draft()).stream()

@@ -87,6 +87,11 @@ public final class ProposalStore {
                 nonce);
     }
 
+    /** The known transaction with the lowest nonce. */
+    Optional<StoredProposal> firstCarriedOut(JointAccount account) {
+        return database.first(OF_ACCOUNT + "state = 'carried-out' ORDER BY nonce LIMIT 1", ProposalStore::read, account.id());
+    }
+
     /** How many nonces from one and below another have a known transaction. */
     long countCarriedOut(JointAccount account, long from, long below) {
         return database.number(
@@ -107,17 +112,17 @@ public final class ProposalStore {
                 MAX_TWINS);
     }
 
-    /** A proposal that does the same as a draft, is open or may have been paid since a time, and has no known request. */
-    Optional<Hash> unrequestedTwin(JointAccount account, JointDraft draft, long sinceMillis) {
-        return database.first(
-                "SELECT digest FROM joint_proposal WHERE joint_id = ? AND terms = ?"
-                        + " AND (state = 'open' OR ended_at >= ?) AND NOT " + UNPAID
-                        + " AND digest NOT IN (SELECT digest FROM joint_request WHERE joint_id = ?) LIMIT 1",
-                row -> Hash.of(row.getBytes(1)),
+    /** Proposals that do the same as a draft, are open or may have been paid since a time, and have no known request. */
+    List<StoredProposal> unrequestedTwins(JointAccount account, JointDraft draft, long sinceMillis) {
+        return database.query(
+                OF_ACCOUNT + "terms = ? AND (state = 'open' OR ended_at >= ?) AND NOT " + UNPAID
+                        + " AND digest NOT IN (SELECT digest FROM joint_request WHERE joint_id = ?) LIMIT ?",
+                ProposalStore::read,
                 account.id(),
                 Drafts.terms(draft),
                 sinceMillis,
-                account.id());
+                account.id(),
+                MAX_TWINS);
     }
 
     /** The proposals that a decline concerns. */

@@ -1,5 +1,6 @@
 package dev.rensa.wallet.joint;
 
+import java.util.function.BiConsumer;
 import dev.rensa.protocol.block.RulesVersion;
 import dev.rensa.protocol.crypto.Hash;
 import dev.rensa.protocol.crypto.PrivateKey;
@@ -87,7 +88,17 @@ public final class Proposer {
 
     /** Proposes something. The intent is read only for a new request, because that may need a node. */
     public Proposed propose(JointAccount account, Request request, Supplier<Intent> intent) {
-        return earlier(account, request).orElseGet(() -> make(account, request, intent.get(), () -> {}));
+        return earlier(account, request).orElseGet(() -> {
+            Intent wanted = intent.get();
+            // A change of the signers pays nothing, and a leaving signer must not block it with a copy.
+            if (request.key() == null || wanted instanceof Intent.Change) {
+                var _ = exchange.pull(account);
+                return make(account, request, wanted, (_, _) -> {});
+            }
+            exchange.pullFromSeveral(account);
+            repeated.catchUp(account);
+            return make(account, request, wanted, repeated::check);
+        });
     }
 
     /** Proposes again what has lost its nonce, unless a member has done that already. */
@@ -96,7 +107,8 @@ public final class Proposer {
             if (!ended.actions().contains(ProposalStanding.Action.REPEAT)) {
                 throw notRepeatable();
             }
-            return make(ended.account(), request, Intent.of(ended), () -> {
+            var _ = exchange.pull(ended.account());
+            return make(ended.account(), request, Intent.of(ended), (_, _) -> {
                 if (standings.wasRepeated(ended.account(), ended.proposal())) {
                     throw notRepeatable();
                 }
@@ -111,32 +123,23 @@ public final class Proposer {
                         + " the same since");
     }
 
-    private Proposed make(JointAccount account, Request request, Intent intent, Runnable lastCheck) {
+    private Proposed make(JointAccount account, Request request, Intent intent, BiConsumer<JointAccount, JointDraft> lastCheck) {
         if (intent instanceof Intent.Change) {
             accounts.requireRules(RulesVersion.POLICY_CHANGES, "the signers of a joint account cannot change");
         }
         Drafting drafting = new Drafting(intent, account.key(), nodes.requireNetwork(), assets);
-        var _ = exchange.pull(account);
-        if (mayRepeatPayment(request, intent)) {
-            repeated.catchUp(account);
-        }
         Proposed proposed = editor.get(
                 account,
-                edit -> earlier(account, request).orElseGet(() -> {
-                    lastCheck.run();
-                    return new Proposed(store(edit, drafting, intent, request), false);
-                }));
+                edit -> earlier(account, request).orElseGet(() -> new Proposed(store(edit, drafting, intent, request, lastCheck), false)));
         exchange.hurry(account);
         return proposed;
     }
 
-    private Hash store(AccountEdit edit, Drafting drafting, Intent intent, Request request) {
+    private Hash store(AccountEdit edit, Drafting drafting, Intent intent, Request request, BiConsumer<JointAccount, JointDraft> lastCheck) {
         JointAccount account = edit.account();
         AccountPosition position = AccountPosition.of(account, proposals);
         JointDraft draft = drafting.draft(account, position, proposals.open(account));
-        if (mayRepeatPayment(request, intent)) {
-            repeated.check(account, draft);
-        }
+        lastCheck.accept(account, draft);
         JointProposal proposal = JointProposal.unsigned(draft);
         if (draft.keys().contains(account.ownKey())) {
             try (PrivateKey key = wallets.signerKey(account.wallet())) {
@@ -156,11 +159,6 @@ public final class Proposer {
                 accounts.describe(account) + ", proposal " + digest.toHex()
                         + (proposal.signatures().isEmpty() ? "" : ", signed by " + account.ownKey()));
         return digest;
-    }
-
-    /** A change of the signers pays nothing, and a leaving signer must not block it with a copy. */
-    private static boolean mayRepeatPayment(Request request, Intent intent) {
-        return request.key() != null && !(intent instanceof Intent.Change);
     }
 
     private Optional<Proposed> earlier(JointAccount account, Request request) {

@@ -41,6 +41,9 @@ public final class QueueExchange {
     /** Calls for one account in one round. */
     private static final int MAX_SHARES = 16;
 
+    /** Nodes whose queues are read before a payment is proposed. */
+    private static final int MAX_ASKED = 4;
+
     /** These say that the nonce is used, or that another member has submitted with other signers. */
     private static final Set<String> NO_REFUSALS = Set.of(
             RejectionReason.ALREADY_KNOWN.code(),
@@ -85,6 +88,13 @@ public final class QueueExchange {
             push(account, pull(account));
         } catch (NodeUnavailableException | DatabaseException e) {
             LOG.debug("a proposal waits for the next round", e);
+        }
+    }
+
+    /** Reads the queues of several nodes, so that one cannot hide a proposal. */
+    void pullFromSeveral(JointAccount account) {
+        for (int left = Math.clamp(nodes.usable().size(), 1, MAX_ASKED); left > 0; left--) {
+            var _ = pull(accounts.find(account.id()).orElse(account));
         }
     }
 

@@ -30,18 +30,29 @@ public final class RepeatedPayments {
     void catchUp(JointAccount known) {
         JointAccount account = accounts.find(known.id()).orElseThrow(JointAccounts::unknown);
         if (!outcomes.hasReadSince(account, sinceMillis())) {
-            throw new ProblemException(
-                    WalletProblem.BUSY, "the wallet is reading the joint account's transactions: try again later");
+            throw reading();
         }
     }
 
     void check(JointAccount account, JointDraft draft) {
-        proposals.unrequestedTwin(account, draft, sinceMillis()).ifPresent(twin -> {
+        if (OutcomeReader.lacksNewer(account, proposals)) {
+            throw reading();
+        }
+        long nextHeight = account.coverage().tip().height() + 1;
+        proposals.unrequestedTwins(account, draft, sinceMillis()).stream()
+                .filter(twin -> twin.end() != null || !Drafts.isLate(twin.draft(), nextHeight, clock.millis()))
+                .findFirst()
+                .ifPresent(twin -> {
             throw new ProblemException(
                     WalletProblem.PROPOSED_BEFORE,
-                    "the proposal " + twin.toHex() + " makes the same payment, and is open or was carried out lately."
+                    "the proposal " + twin.digest().toHex() + " makes the same payment, and is open or was carried out lately."
                             + " For a further payment, change the memo");
         });
+    }
+
+    private static ProblemException reading() {
+        return new ProblemException(
+                WalletProblem.BUSY, "the wallet is reading the joint account's transactions: try again later");
     }
 
     private long sinceMillis() {

@@ -27,7 +27,8 @@ public final class ContactStore {
     }
 
     /**
-     * Creates or replaces an entry. A replaced entry keeps its creation time. Returns false if there are {@link
+     * Creates or replaces an entry. A replaced entry keeps its creation time, and with its address its confirmation.
+     * Returns false if there are {@link
      * Contact#MAX_CONTACTS} others.
      */
     public boolean put(Contact contact) {
@@ -38,7 +39,8 @@ public final class ContactStore {
             sql.update(
                     Sql.insert("contact", "name, public_key, note, confirmed_key, created_at")
                             + " ON CONFLICT (name) DO UPDATE SET public_key = excluded.public_key, note = excluded.note,"
-                            + " confirmed_key = excluded.confirmed_key",
+                            + " confirmed_key = COALESCE(excluded.confirmed_key,"
+ + " CASE WHEN contact.public_key = excluded.public_key THEN contact.confirmed_key END)",
                     contact.name(),
                     contact.key().toHex(),
                     contact.note(),

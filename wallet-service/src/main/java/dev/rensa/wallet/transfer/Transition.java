@@ -74,4 +74,9 @@ public record Transition(
     public Transition(Transfer after, String actor, String cause, @Nullable Transaction superseded) {
         this(after, actor, cause, superseded, null);
     }
+
+    /** Its entry in the transfer's history. */
+    public TransferEvent toEvent() {
+        return new TransferEvent(after.id(), after.version(), after.status().updatedAtMillis(), after.state(), actor, cause);
+    }
 }

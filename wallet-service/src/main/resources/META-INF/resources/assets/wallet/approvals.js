@@ -9,7 +9,7 @@ import { holdTitleOf } from "./hold/operations.js";
 import { fillJointAccounts, loadJointAccounts } from "./joint/accounts.js";
 import { fillProposals, loadProposals } from "./joint/proposals.js";
 import { requested, sentence, show, showAll } from "./money.js";
-import { learnNames, nameOf, showParty, titlesOf, whileDeciding } from "./names.js";
+import { learnNames, nameOf, reloadContacts, showParty, titlesOf, whileDeciding } from "./names.js";
 import { everything, status, symbol } from "./network.js";
 import { showState } from "./states.js";
 
@@ -96,6 +96,9 @@ export async function approvalsView() {
     const ended = loaded.slice(0, shown);
     parts.older.hidden = loaded.length <= shown;
     const approved = await loadApproved();
+    if (approvals.length > 0) {
+      await reloadContacts();
+    }
     await learnNames([approvals, ended, approved]);
     for (const approval of approvals) {
       approval.wallet = await titleOf(approval.walletId);
@@ -184,6 +187,8 @@ async function decideOn(decision, item, approval, parts, refresh) {
   await once(item[decision], async () => {
     const doubtful = decision === "approve" && approval.restored;
     const [question, ofRequest, done] = DECISIONS[decision];
+    // Without an answer, the decision itself will report that.
+    await reloadContacts().catch(() => {});
     const detail = whileDeciding(() => detailOf(approval, doubtful));
     if (!(await ask(say(holdTitleOf(approval) ? ofRequest : question), detail, say(decision)))) {
       return;

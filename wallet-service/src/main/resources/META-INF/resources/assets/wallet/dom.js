@@ -202,3 +202,16 @@ export async function once(button, work) {
     button.removeAttribute("aria-busy");
   }
 }
+
+/** These begin a line, turn text around or are invisible. A tall stack of accents would cover the line above. */
+const UNSAFE = /[\p{C}\p{Zl}\p{Zp}]|\p{M}{3,}/gu;
+
+/**
+ * A stranger's text, which can neither change the text around it nor pass for another line.
+ *
+ * @param {string} text
+ * @returns {string}
+ */
+export function defused(text) {
+  return text.replace(UNSAFE, (found) => Array.from(found, (each) => `\\u{${each.codePointAt(0)?.toString(16)}}`).join(""));
+}

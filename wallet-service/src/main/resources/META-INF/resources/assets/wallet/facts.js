@@ -23,14 +23,14 @@ export function fillFacts(list, facts) {
 }
 
 export function fillAddress(element, address) {
-  if (element.dataset.shown === address) {
+  const name = nameOf(address);
+  if (element.dataset.shown === `${address} ${name}`) {
     return;
   }
-  element.dataset.shown = address;
+  element.dataset.shown = `${address} ${name}`;
   const code = document.createElement("code");
   code.className = "whole";
   setWhole(code, address);
-  const name = nameOf(address);
   if (name) {
     const strong = document.createElement("strong");
     strong.textContent = name;

@@ -2,7 +2,7 @@
 // view begins with the first ones and asks for the others that it needs.
 import { isAddress } from "./address.js";
 import { get, query } from "./api.js";
-import { say, setText, shortened } from "./dom.js";
+import { defused, say, setText, shortened } from "./dom.js";
 import { groupBy } from "./groups.js";
 import { status } from "./network.js";
 
@@ -30,11 +30,17 @@ export async function loadNames() {
   return { contacts };
 }
 
+/** A decision must not rest on a confirmation that has ended since the view began. */
+export async function reloadContacts() {
+  contacts = (await get("/contacts")).contacts;
+  remember([]);
+}
+
 function remember(found) {
   found.filter((wallet) => wallet.id !== FAUCET).forEach((wallet) => wallets.set(wallet.id, wallet));
   const own = [...wallets.values()];
   const entries = [
-    ...contacts.map(({ name, address, confirmed }) => ({ name, address, confirmed, isContact: true })),
+    ...contacts.map(({ name, address, confirmed }) => ({ name, address, confirmed })),
     ...own.flatMap(accountsOf),
     ...own.map(({ reference, address }) => ({ name: reference, address })),
     { name: say("faucet"), address: status().faucetAddress, ofNetwork: true },
@@ -139,9 +145,7 @@ export function whileDeciding(work) {
 }
 
 function nameToTrust(entries) {
-  const [{ name, isContact, ofNetwork }] = entries;
-  const confirmed = entries.find((entry) => entry.confirmed);
-  return confirmed?.name ?? say(isContact || ofNetwork ? "partyUnconfirmed" : "partyOwnWallet", name);
+  return entries.find((entry) => entry.confirmed)?.name ?? say("partyUnconfirmed", defused(entries[0].name));
 }
 
 /** An erasure gives a wallet this label. */

@@ -48,6 +48,9 @@ class PreferencesApiTest {
         });
 
         accepted(transfer.join()).header("Preference-Applied", "wait=50").body("state", equalTo("final"));
+        assertThat(transfer.join().<List<?>>path("history"))
+                .isNotEmpty()
+                .isEqualTo(when().get("/transfers/" + transfer.join().<String>path("id")).<List<?>>path("history"));
         accepted(payout.join()).header("Preference-Applied", "wait=40").body("states.final", equalTo(1));
     }
 

@@ -1,5 +1,6 @@
 package dev.rensa.wallet.joint;
 
+import dev.rensa.protocol.api.joint.ProposalsView;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -327,6 +328,44 @@ class TreasuryStoryTest extends Consortium {
         Hash first = bank.propose(pay(money, 20), "rent-1");
 
         assertThat(bank.propose(pay(money, 20), "rent-2")).isNotEqualTo(first);
+    }
+
+    @Test
+    void shouldNotPassAHiddenProposalOnTheWordOfANode() {
+        bank.propose(pay(Money.COINS, 20), "rent-1");
+        chain.queue().setLie(view -> new ProposalsView(0, view.balance(), 1, null, List.of()));
+
+        assertRefused("busy", () -> cafe.propose(pay(Money.COINS, 20), "rent-1"));
+    }
+
+    @Test
+    void shouldFindARecentPaymentBehindManyOthers() throws IOException {
+        for (int payment = 0; payment < 22; payment++) {
+            Hash digest = bank.propose(pay(Money.COINS, payment == 0 ? 20 : 1));
+            cafe.look();
+            cafe.sign(digest);
+            chain.mine(payment == 0 ? 250 : 1);
+            bank.look();
+        }
+        now = Instant.ofEpochMilli(chain.mine().header().timestampMillis());
+        JointMember late = member("late");
+        late.add(policy.account(), policy);
+        late.look();
+
+        assertRefused("proposed-before", () -> late.propose(pay(Money.COINS, 20), "rent-1"));
+    }
+
+    @Test
+    void shouldNotWaitForBlocksThatNoNodeHas() throws IOException {
+        Hash rent = bank.propose(pay(Money.COINS, 20));
+        cafe.look();
+        cafe.sign(rent);
+        chain.mine(3);
+        node.joinFromSnapshot();
+        JointMember late = member("late");
+        late.add(policy.account(), policy);
+
+        assertThat(late.standing(late.propose(pay(Money.COINS, 5), "tea")).proposal().nonce()).isEqualTo(1);
     }
 
     @Test

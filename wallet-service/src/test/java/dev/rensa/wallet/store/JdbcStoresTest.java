@@ -167,6 +167,13 @@ class JdbcStoresTest {
         contacts.put(new Contact("a", KEY, "old", true, 2));
         new ContactStore(there).put(new Contact("a", KEY, "new", true, 3));
 
+        contacts.put(new Contact("b", KEY, "", false, 1));
+        contacts.put(new Contact("c", KEY, "", true, 1));
+        contacts.put(new Contact("c", PublicKey.ZERO, "", false, 1));
+        contacts.put(new Contact("c", KEY, "", false, 1));
+        assertThat(contacts.find("c").orElseThrow().isConfirmed()).as("after another address").isFalse();
+        contacts.remove("c");
+
         assertThat(contacts.list())
                 .containsExactly(new Contact("a", KEY, "new", true, 2), new Contact("b", KEY, "", true, 1));
         assertThat(contacts.remove("b")).isTrue();

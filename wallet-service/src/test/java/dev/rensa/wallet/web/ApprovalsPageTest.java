@@ -79,17 +79,17 @@ class ApprovalsPageTest extends PageTestBase {
 
     @Test
     void shouldNotVouchForANameThatTheRequesterCanHaveGiven() {
-        contacts.put(new Contact("Landlord", Address.parse(LANDLORD, "rns").key(), "", false, 1));
+        contacts.put(new Contact("Landlord\u202e", Address.parse(LANDLORD, "rns").key(), "", false, 1));
         String id = request(WalletSteps.wallet("Renter"), "rent of July", Duration.ZERO);
         Page page = open("en", ColorScheme.LIGHT, DESKTOP);
         page.navigate("/#/approvals");
         Locator card = page.locator(".card").filter(new Locator.FilterOptions().setHasText("rent of July"));
 
-        assertThat(card).containsText("Landlord (no approver has confirmed this name)");
+        assertThat(card).containsText("unconfirmed name “Landlord\\u{202e}”");
         card.locator("[data-part=approve]").click();
-        assertThat(page.getByRole(AriaRole.DIALOG)).containsText("Landlord (no approver has confirmed this name)");
+        assertThat(page.getByRole(AriaRole.DIALOG)).containsText("unconfirmed name “Landlord\\u{202e}”");
         approvals.refuse(id, "key:other", 0);
-        contacts.remove("Landlord");
+        contacts.remove("Landlord\u202e");
     }
 
     @Test

@@ -115,7 +115,7 @@ class JointPageTest extends PageTestBase {
         contacts.put(new Contact("Roastery", SUPPLIER, "", false, 1));
         queue(CAFE, 10, "");
         page.navigate("/#/approvals");
-        assertThat(card("Pay 10 RNS")).containsText("Roastery (no approver has confirmed this name)");
+        assertThat(card("Pay 10 RNS")).containsText("unconfirmed name “Roastery”");
 
         page.navigate("/#/contacts");
         button(page, "Confirm: Roastery").click();

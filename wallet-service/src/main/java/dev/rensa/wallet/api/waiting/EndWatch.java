@@ -1,5 +1,6 @@
 package dev.rensa.wallet.api.waiting;
 
+import dev.rensa.wallet.transfer.TransferEvent;
 import dev.rensa.service.database.DatabaseException;
 import dev.rensa.service.loop.WorkLoop;
 import dev.rensa.wallet.transfer.Transfer;
@@ -58,6 +59,7 @@ class EndWatch implements AutoCloseable {
     /** When this process signed the open transfers whose ends it will announce, oldest first. Guarded by itself. */
     private final SequencedMap<TransferId, Long> signedNanos = new LinkedHashMap<>();
 
+    private final RecentSteps recent = new RecentSteps();
     private final WorkLoop loop;
 
     /** The version at the last look. The loop's thread only. */
@@ -77,6 +79,7 @@ class EndWatch implements AutoCloseable {
     private void committed(List<Transition> steps) {
         // This comes first. A new wait then either gets a look, or is among those that are completed below.
         noteSigned(steps);
+        recent.committed(steps);
         if (waits.isEmpty()) {
             return;
         }
@@ -143,6 +146,11 @@ class EndWatch implements AutoCloseable {
                     room.release();
                     return ended;
                 }));
+    }
+
+    /** The history of a transfer that a future of {@link #watch} has, if it is known without a query. */
+    Optional<List<TransferEvent>> historyOf(Transfer ended) {
+        return recent.take(ended);
     }
 
     private void step() throws InterruptedException {

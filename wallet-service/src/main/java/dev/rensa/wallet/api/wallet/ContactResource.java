@@ -124,9 +124,7 @@ public class ContactResource {
             names.checkNewContact(request, label, key);
         }
         long createdAt = former.map(Contact::createdAtMillis).orElseGet(clock::millis);
-        boolean isConfirmed = caller.has(Role.APPROVER)
-                || former.filter(it -> it.isConfirmed() && it.key().equals(key)).isPresent();
-        Contact contact = new Contact(label, key, note, isConfirmed, createdAt);
+        Contact contact = new Contact(label, key, note, caller.has(Role.APPROVER), createdAt);
         boolean written = audit.apply(
                 caller.actor(),
                 "contact-written",
@@ -140,7 +138,7 @@ public class ContactResource {
                     WalletProblem.TOO_MANY_CONTACTS,
                     "the address book has reached its limit of " + Contact.MAX_CONTACTS + " entries");
         }
-        return view(contact);
+        return view(contacts.find(label).orElse(contact));
     }
 
     @DELETE

@@ -25,13 +25,7 @@ public record TransferChange(Transfer after, List<TransferEvent> steps, boolean 
             Transfer after = transition.after();
             TransferChange earlier = changes.remove(after.id());
             List<TransferEvent> steps = earlier == null ? new ArrayList<>() : earlier.steps();
-            steps.add(new TransferEvent(
-                    after.id(),
-                    after.version(),
-                    after.status().updatedAtMillis(),
-                    after.state(),
-                    transition.actor(),
-                    transition.cause()));
+            steps.add(transition.toEvent());
             // Signing the same bytes again can still change the obstacles.
             boolean keeps = transition.keepsTransaction() && after.state() != TransferState.SIGNED;
             changes.put(

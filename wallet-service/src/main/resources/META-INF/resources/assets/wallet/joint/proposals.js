@@ -4,7 +4,7 @@ import { announce, copy, decide, fillList, say, setOptional, setShort, setText, 
 import { linkToExplorer } from "../explorer.js";
 import { fillFacts, textFact } from "../facts.js";
 import { clicks } from "../forms.js";
-import { learnNames } from "../names.js";
+import { learnNames, reloadContacts } from "../names.js";
 import { codeFact, fillTerms, isShown } from "./terms.js";
 
 /**
@@ -91,6 +91,9 @@ export async function loadProposals(filter, count = Infinity) {
  * @param {() => Promise<void>} refresh
  */
 export async function fillProposals(list, proposals, titleOf, refresh) {
+  if (proposals.some(({ state }) => state === "open")) {
+    await reloadContacts();
+  }
   await learnNames(proposals);
   const wallets = new Map();
   for (const { walletId } of proposals) {
@@ -183,7 +186,8 @@ async function decideOn(action, shown) {
  * @param {{title: string, help: string, yes: string}} words
  * @param {string[]} warnings
  */
-export function confirmTerms(terms, words, warnings = []) {
+export async function confirmTerms(terms, words, warnings = []) {
+  await reloadContacts();
   const parts = copy("dialog-proposal");
   setText(parts.title, words.title);
   setText(parts.help, words.help);

@@ -1,5 +1,5 @@
 // What a proposal does, in words. They come from its decoded bytes and from the member's own names, and from nothing else.
-import { copy, say, setText, setWhole, timeText } from "../dom.js";
+import { copy, defused, say, setText, setWhole, timeText } from "../dom.js";
 import { fillCode, fillFacts, textFact } from "../facts.js";
 import { exact, sentence, unitsToExact } from "../money.js";
 import { nameOf, whileDeciding } from "../names.js";
@@ -44,9 +44,6 @@ const KINDS = {
   take: ["stepTake", "to"],
   release: ["stepRelease", "to"],
 };
-
-/** These begin a line, turn text around or are invisible. A tall stack of accents would cover the line above. */
-const UNSAFE = /[\p{C}\p{Zl}\p{Zp}]|\p{M}{3,}/gu;
 
 const NOBODY = /^[a-z]+1pq{52}/;
 const LAST_TIME_MILLIS = 8.64e15;
@@ -233,9 +230,7 @@ function namedWhole(name, text) {
 function quotedFact(label, text) {
   const quote = document.createElement("q");
   quote.dir = "auto";
-  quote.textContent = text.replace(UNSAFE, (found) =>
-    Array.from(found, (each) => `\\u{${each.codePointAt(0)?.toString(16)}}`).join(""),
-  );
+  quote.textContent = defused(text);
   return [label, (element) => element.replaceChildren(quote)];
 }
 
