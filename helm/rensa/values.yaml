@@ -389,7 +389,7 @@ ingress:
   enabled: false
   # -- Ingress class; by default the cluster's
   className: ""
-  # -- Annotations. Payouts need bodies of 6 MiB and restores up to 4 GiB and ten minutes; the chart permits that for ingress-nginx
+  # -- Annotations. Payouts and batches need bodies of 6 MiB, and restores up to 4 GiB and ten minutes; the chart permits that for ingress-nginx
   annotations: {}
   # -- TLS Secret for all hosts
   tlsSecret: ""

@@ -1,13 +1,13 @@
 package dev.rensa.cli.command;
 
-import org.jspecify.annotations.Nullable;
-import java.util.Optional;
 import dev.rensa.cli.session.WalletSession;
 import dev.rensa.cli.terminal.CommandFailure;
 import dev.rensa.cli.terminal.ExitStatus;
 import dev.rensa.cli.terminal.TextTable;
 import dev.rensa.client.view.SavedContact;
 import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -30,7 +30,8 @@ public final class ContactCommands {
             @Parameters(index = "0", paramLabel = "NAME", description = "its name") String written,
             @Parameters(index = "1", paramLabel = "ADDRESS", description = "its address") String address,
             @Option(names = "--note", paramLabel = "TEXT", description = "for your own use (default: the present one)")
-                    @Nullable String given,
+                    @Nullable
+                    String given,
             @Mixin WalletSession session) {
         String name = written.strip();
         if (session.names().wallets(name).stream()

@@ -1,9 +1,8 @@
 package dev.rensa.client;
 
+import dev.rensa.client.error.RensaException;
 import dev.rensa.client.error.RefusalException;
 import dev.rensa.client.error.UnknownOutcomeException;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
@@ -33,23 +32,20 @@ final class OrderKey {
 
     /** Runs the call that sends the order. */
     <T> T send(Supplier<T> call) {
-        return sendAll(List.of(this), call);
-    }
-
-    /** Runs the call that sends several orders. */
-    static <T> T sendAll(List<OrderKey> keys, Supplier<T> call) {
-        List<OrderKey> mayRepeat = new ArrayList<>();
-        for (OrderKey key : keys) {
-            if (key.mayBeUsed.getAndSet(true)) {
-                mayRepeat.add(key);
-            }
-        }
+        boolean mayRepeat = use();
         try {
             return call.get();
         } catch (RefusalException refusal) {
-            throw mayRepeat.isEmpty() || refusal.isCertain()
-                    ? refusal
-                    : new UnknownOutcomeException(refusal, mayRepeat.get(0).text);
+            throw meaningOf(refusal, mayRepeat);
         }
+    }
+
+    /** Notes that the order is sent, and returns whether it may have been sent before. */
+    boolean use() {
+        return mayBeUsed.getAndSet(true);
+    }
+
+    RensaException meaningOf(RefusalException refusal, boolean mayRepeat) {
+        return mayRepeat && !refusal.isCertain() ? new UnknownOutcomeException(refusal, text) : refusal;
     }
 }

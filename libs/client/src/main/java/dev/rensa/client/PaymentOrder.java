@@ -139,6 +139,10 @@ public final class PaymentOrder {
         return key;
     }
 
+    HttpCall call() {
+        return call;
+    }
+
     JsonObject asBatchItem() {
         Matcher route = TRANSFER.matcher(call.target());
         if (!route.matches()) {

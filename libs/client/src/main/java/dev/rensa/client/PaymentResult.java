@@ -33,7 +33,7 @@ public final class PaymentResult {
         return order;
     }
 
-    /** Returns or throws what sending the order alone would. */
+    /** Returns or throws what sending the order alone would, except that a busy wallet is not asked again. */
     public Payment payment() {
         if (failure != null) {
             throw failure;

@@ -1,5 +1,7 @@
 package dev.rensa.client;
 
+import java.util.function.Supplier;
+import dev.rensa.client.error.WalletUnavailableException;
 import static dev.rensa.client.ScriptedWallet.LOST;
 import static dev.rensa.client.ScriptedWallet.answer;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -72,6 +74,24 @@ class PaymentBatchTest {
     }
 
     @Test
+    void shouldBelieveARefusalOfAFirstAttemptUnlessAnAnswerWasLost() {
+        wallet.answers(answer(200, "{'id':'w1'}"));
+        RensaWallet payer = rensa.wallets().get("w1");
+        Supplier<List<Class<?>>> failures = () -> rensa.payments()
+                .sendAll(List.of(payer.pay(Coins.of(1), "rns1shop"), payer.pay(Coins.of(2), "rns1shop")))
+                .stream()
+                .<Class<?>>map(result -> result.failure().orElseThrow().getClass())
+                .toList();
+        HttpHandler refused = results("{'status':404,'problem':{'code':'unknown-wallet'}}", "{'status':503,'problem':{'code':'busy'}}");
+
+        wallet.answers(refused);
+        assertThat(failures.get()).containsExactly(RefusalException.class, WalletUnavailableException.class);
+
+        wallet.answers(LOST, refused);
+        assertThat(failures.get()).containsOnly(UnknownOutcomeException.class);
+    }
+
+    @Test
     void shouldTakeOnlyPayments() {
         List<PaymentOrder> faucet = List.of(rensa.faucet(Coins.of(1), "rns1shop"));
 
@@ -87,6 +107,6 @@ class PaymentBatchTest {
     }
 
     private static HttpHandler results(String... results) {
-        return answer(200, "{'results':[" + String.join(",", results) + "]}", "Idempotency-Replayed", "true");
+        return answer(200, "{'results':[" + String.join(",", results) + "]}");
     }
 }

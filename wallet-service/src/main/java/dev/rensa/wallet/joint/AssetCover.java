@@ -1,24 +1,23 @@
 package dev.rensa.wallet.joint;
 
 import dev.rensa.protocol.address.Address;
-import dev.rensa.protocol.api.route.AssetApi;
-import java.util.stream.Collectors;
-import dev.rensa.service.node.NodeRefusalException;
-import dev.rensa.wallet.node.Nodes;
-import java.util.Optional;
-import dev.rensa.wallet.node.Node;
 import dev.rensa.protocol.api.asset.LotsView;
+import dev.rensa.protocol.api.route.AssetApi;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.execution.LotChange;
 import dev.rensa.protocol.state.LotKey;
-import dev.rensa.service.node.NodeUnavailableException;
+import dev.rensa.service.node.NodeRefusalException;
 import dev.rensa.wallet.node.Assets;
+import dev.rensa.wallet.node.Node;
+import dev.rensa.wallet.node.Nodes;
 import java.math.BigInteger;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Compares proposals with the lots of their account. It asks a node at most once. Not thread-safe. */
@@ -85,7 +84,8 @@ final class AssetCover {
             LotsView page = node.lots(address, null, null, AssetApi.MAX_LOTS);
             Map<LotKey, BigInteger> lots = page.lots().stream()
                     .filter(lot -> !lot.expired())
-                    .collect(Collectors.toMap(lot -> Assets.key(account, lot), lot -> BigInteger.valueOf(lot.amount())));
+                    .collect(
+                            Collectors.toMap(lot -> Assets.key(account, lot), lot -> BigInteger.valueOf(lot.amount())));
             return page.next() == null ? Optional.of(new Stock(page.nextNonce(), lots)) : Optional.empty();
         } catch (NodeRefusalException | RuntimeException _) {
             return Optional.empty();

@@ -185,7 +185,8 @@ public final class OutcomeReader {
         AccountPosition position = AccountPosition.of(account, proposals);
         return position.isProven()
                 ? claim.nextNonce() > position.nextNonce()
-                : claim.nextNonce() > 0 && claim.height() > account.coverage().tip().height();
+                : claim.nextNonce() > 0
+                        && claim.height() > account.coverage().tip().height();
     }
 
     private boolean isSearching(JointAccount account) {
@@ -197,7 +198,9 @@ public final class OutcomeReader {
         CanonicalChain chain = nodes.chain().orElseThrow(() -> new NodeUnavailableException("no node is usable"));
         long from = account.coverage().from();
         try {
-            return chain.block(from - 1).filter(newest -> newest.header().timestampMillis() >= sinceMillis).isPresent()
+            return chain.block(from - 1)
+                            .filter(newest -> newest.header().timestampMillis() >= sinceMillis)
+                            .isPresent()
                     && chain.block(Math.max(1, from - MAX_BLOCKS_PER_STEP)).isPresent();
         } catch (UnknownHistoryException _) {
             return false;
@@ -218,8 +221,12 @@ public final class OutcomeReader {
         long from = Math.min(
                 Math.max(0, next - HISTORY),
                 proposals.firstUndecidedNonce(account).orElse(next));
-        return proposals.countCarriedOut(account, from, next) < next - from || (next > 0 && !position.isProven())
-                || proposals.firstCarriedOut(account).filter(first -> first.nonce() > 0 && isRecent(first)).isPresent();
+        return proposals.countCarriedOut(account, from, next) < next - from
+                || (next > 0 && !position.isProven())
+                || proposals
+                        .firstCarriedOut(account)
+                        .filter(first -> first.nonce() > 0 && isRecent(first))
+                        .isPresent();
     }
 
     private boolean isRecent(StoredProposal proposal) {

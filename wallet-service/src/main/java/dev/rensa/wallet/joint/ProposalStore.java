@@ -87,9 +87,10 @@ public final class ProposalStore {
                 nonce);
     }
 
-    /** The known transaction with the lowest nonce. */
+    /** The first transaction in the blocks that the wallet has read without a gap. */
     Optional<StoredProposal> firstCarriedOut(JointAccount account) {
-        return database.first(OF_ACCOUNT + "state = 'carried-out' ORDER BY nonce LIMIT 1", ProposalStore::read, account.id());
+        return database.first(
+                OF_ACCOUNT + "state = 'carried-out' AND height >= ? ORDER BY nonce LIMIT 1", ProposalStore::read, account.id(), account.coverage().from());
     }
 
     /** How many nonces from one and below another have a known transaction. */

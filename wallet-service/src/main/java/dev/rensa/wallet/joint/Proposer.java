@@ -1,6 +1,5 @@
 package dev.rensa.wallet.joint;
 
-import java.util.function.BiConsumer;
 import dev.rensa.protocol.block.RulesVersion;
 import dev.rensa.protocol.crypto.Hash;
 import dev.rensa.protocol.crypto.PrivateKey;
@@ -16,6 +15,7 @@ import dev.rensa.wallet.problem.WalletProblem;
 import jakarta.inject.Singleton;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -123,19 +123,26 @@ public final class Proposer {
                         + " the same since");
     }
 
-    private Proposed make(JointAccount account, Request request, Intent intent, BiConsumer<JointAccount, JointDraft> lastCheck) {
+    private Proposed make(
+            JointAccount account, Request request, Intent intent, BiConsumer<JointAccount, JointDraft> lastCheck) {
         if (intent instanceof Intent.Change) {
             accounts.requireRules(RulesVersion.POLICY_CHANGES, "the signers of a joint account cannot change");
         }
         Drafting drafting = new Drafting(intent, account.key(), nodes.requireNetwork(), assets);
         Proposed proposed = editor.get(
                 account,
-                edit -> earlier(account, request).orElseGet(() -> new Proposed(store(edit, drafting, intent, request, lastCheck), false)));
+                edit -> earlier(account, request)
+                        .orElseGet(() -> new Proposed(store(edit, drafting, intent, request, lastCheck), false)));
         exchange.hurry(account);
         return proposed;
     }
 
-    private Hash store(AccountEdit edit, Drafting drafting, Intent intent, Request request, BiConsumer<JointAccount, JointDraft> lastCheck) {
+    private Hash store(
+            AccountEdit edit,
+            Drafting drafting,
+            Intent intent,
+            Request request,
+            BiConsumer<JointAccount, JointDraft> lastCheck) {
         JointAccount account = edit.account();
         AccountPosition position = AccountPosition.of(account, proposals);
         JointDraft draft = drafting.draft(account, position, proposals.open(account));

@@ -1,5 +1,7 @@
 package dev.rensa.wallet.joint;
 
+import dev.rensa.wallet.node.Nodes;
+import dev.rensa.protocol.api.StatusView;
 import dev.rensa.protocol.transaction.JointDraft;
 import dev.rensa.service.http.ProblemException;
 import dev.rensa.wallet.problem.WalletProblem;
@@ -17,9 +19,11 @@ public final class RepeatedPayments {
     private final JointAccountStore accounts;
     private final ProposalStore proposals;
     private final OutcomeReader outcomes;
+    private final Nodes nodes;
     private final Clock clock;
 
-    public RepeatedPayments(JointAccountStore accounts, ProposalStore proposals, OutcomeReader outcomes, Clock clock) {
+    public RepeatedPayments(JointAccountStore accounts, ProposalStore proposals, OutcomeReader outcomes, Nodes nodes, Clock clock) {
+        this.nodes = nodes;
         this.accounts = accounts;
         this.proposals = proposals;
         this.outcomes = outcomes;
@@ -39,15 +43,17 @@ public final class RepeatedPayments {
             throw reading();
         }
         long nextHeight = account.coverage().tip().height() + 1;
+        long earliestMillis = Math.min(clock.millis(), nodes.ledger().map(StatusView.LedgerView::timeMillis).orElse(0L));
         proposals.unrequestedTwins(account, draft, sinceMillis()).stream()
-                .filter(twin -> twin.end() != null || !Drafts.isLate(twin.draft(), nextHeight, clock.millis()))
+                .filter(twin -> twin.end() != null || !Drafts.isLate(twin.draft(), nextHeight, earliestMillis))
                 .findFirst()
                 .ifPresent(twin -> {
-            throw new ProblemException(
-                    WalletProblem.PROPOSED_BEFORE,
-                    "the proposal " + twin.digest().toHex() + " makes the same payment, and is open or was carried out lately."
-                            + " For a further payment, change the memo");
-        });
+                    throw new ProblemException(
+                            WalletProblem.PROPOSED_BEFORE,
+                            "the proposal " + twin.digest().toHex()
+                                    + " makes the same payment, and is open or was carried out lately."
+                                    + " For a further payment, change the memo");
+                });
     }
 
     private static ProblemException reading() {

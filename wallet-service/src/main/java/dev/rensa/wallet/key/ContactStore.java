@@ -40,7 +40,7 @@ public final class ContactStore {
                     Sql.insert("contact", "name, public_key, note, confirmed_key, created_at")
                             + " ON CONFLICT (name) DO UPDATE SET public_key = excluded.public_key, note = excluded.note,"
                             + " confirmed_key = COALESCE(excluded.confirmed_key,"
- + " CASE WHEN contact.public_key = excluded.public_key THEN contact.confirmed_key END)",
+                            + " CASE WHEN contact.public_key = excluded.public_key THEN contact.confirmed_key END)",
                     contact.name(),
                     contact.key().toHex(),
                     contact.note(),

@@ -1,5 +1,7 @@
 package dev.rensa.wallet.node;
 
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import dev.rensa.protocol.api.StatusView;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.service.node.NodePool;
@@ -337,23 +339,27 @@ public final class Nodes {
      * none answers. The call waits for all of them, so it asks silent nodes only if no other one has answered.
      */
     public <T> List<T> callSeveral(Function<Node, T> request) {
-        return callBest(SUBMISSION_COPIES, request);
-    }
-
-    /** The same with any number of nodes. */
-    public <T> List<T> callBest(int count, Function<Node, T> request) {
         List<Node> usable = usable();
         List<Node> responsive = usable.stream().filter(node -> !node.isSilent()).toList();
         List<Node> silent =
                 usable.stream().filter(node -> !responsive.contains(node)).toList();
-        List<T> answers = callFirstOf(responsive, count, request);
-        return answers.isEmpty() ? callFirstOf(silent, count, request) : answers;
+        List<T> answers = callFirstOf(responsive, request);
+        return answers.isEmpty() ? callFirstOf(silent, request) : answers;
     }
 
-    private <T> List<T> callFirstOf(List<Node> candidates, int count, Function<Node, T> request) {
+    /** Asks only the best node. Empty if it fails, or has not answered in time. Its call then goes on unobserved. */
+    public <T> Optional<T> callBest(Duration patience, Function<Node, T> request) {
+        return usable().stream()
+                .findFirst()
+                .flatMap(node -> ParallelCalls.join(
+                        CompletableFuture.supplyAsync(() -> callOne(node, request), Thread::startVirtualThread)
+                                .completeOnTimeout(Optional.empty(), patience.toMillis(), TimeUnit.MILLISECONDS)));
+    }
+
+    private <T> List<T> callFirstOf(List<Node> candidates, Function<Node, T> request) {
         List<T> answers = new ArrayList<>();
-        for (int next = 0; next < candidates.size() && answers.size() < count; ) {
-            int end = Math.min(candidates.size(), next + count - answers.size());
+        for (int next = 0; next < candidates.size() && answers.size() < SUBMISSION_COPIES; ) {
+            int end = Math.min(candidates.size(), next + SUBMISSION_COPIES - answers.size());
             ParallelCalls.map(candidates.subList(next, end), node -> callOne(node, request))
                     .forEach(answer -> answer.ifPresent(answers::add));
             next = end;

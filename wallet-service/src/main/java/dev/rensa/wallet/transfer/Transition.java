@@ -77,6 +77,7 @@ public record Transition(
 
     /** Its entry in the transfer's history. */
     public TransferEvent toEvent() {
-        return new TransferEvent(after.id(), after.version(), after.status().updatedAtMillis(), after.state(), actor, cause);
+        return new TransferEvent(
+                after.id(), after.version(), after.status().updatedAtMillis(), after.state(), actor, cause);
     }
 }

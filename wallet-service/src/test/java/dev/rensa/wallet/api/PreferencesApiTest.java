@@ -50,7 +50,8 @@ class PreferencesApiTest {
         accepted(transfer.join()).header("Preference-Applied", "wait=50").body("state", equalTo("final"));
         assertThat(transfer.join().<List<?>>path("history"))
                 .isNotEmpty()
-                .isEqualTo(when().get("/transfers/" + transfer.join().<String>path("id")).<List<?>>path("history"));
+                .isEqualTo(when().get("/transfers/" + transfer.join().<String>path("id"))
+                        .<List<?>>path("history"));
         accepted(payout.join()).header("Preference-Applied", "wait=40").body("states.final", equalTo(1));
     }
 

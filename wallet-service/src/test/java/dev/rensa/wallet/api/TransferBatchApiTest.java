@@ -1,5 +1,6 @@
 package dev.rensa.wallet.api;
 
+import static org.hamcrest.Matchers.notNullValue;
 import static io.restassured.RestAssured.given;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.hamcrest.Matchers.contains;
@@ -64,7 +65,8 @@ class TransferBatchApiTest {
                 .body("results.status", contains(202, 202, 404, 400))
                 .body("results[0].transfer.amount", equalTo(50_000_000))
                 .body("results[1].approval.state", equalTo("awaiting-approval"))
-                .body("results[2].problem.code", equalTo("unknown-wallet"));
+                .body("results[2].problem.code", equalTo("unknown-wallet"))
+.body("results[2].problem.traceId", notNullValue());
 
         assertThat(WalletSteps.payments(wallet)).hasSize(1);
     }

@@ -1,9 +1,9 @@
 package dev.rensa.wallet.joint;
 
-import dev.rensa.protocol.api.joint.ProposalsView;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.rensa.protocol.api.joint.ProposalsView;
 import dev.rensa.protocol.crypto.Hash;
 import dev.rensa.protocol.crypto.PrivateKey;
 import dev.rensa.protocol.joint.Ecdsa;
@@ -365,7 +365,10 @@ class TreasuryStoryTest extends Consortium {
         JointMember late = member("late");
         late.add(policy.account(), policy);
 
-        assertThat(late.standing(late.propose(pay(Money.COINS, 5), "tea")).proposal().nonce()).isEqualTo(1);
+        assertThat(late.standing(late.propose(pay(Money.COINS, 5), "tea"))
+                        .proposal()
+                        .nonce())
+                .isEqualTo(1);
     }
 
     @Test

@@ -171,7 +171,9 @@ class JdbcStoresTest {
         contacts.put(new Contact("c", KEY, "", true, 1));
         contacts.put(new Contact("c", PublicKey.ZERO, "", false, 1));
         contacts.put(new Contact("c", KEY, "", false, 1));
-        assertThat(contacts.find("c").orElseThrow().isConfirmed()).as("after another address").isFalse();
+        assertThat(contacts.find("c").orElseThrow().isConfirmed())
+                .as("after another address")
+                .isFalse();
         contacts.remove("c");
 
         assertThat(contacts.list())

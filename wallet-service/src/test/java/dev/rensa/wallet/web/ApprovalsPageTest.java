@@ -79,7 +79,8 @@ class ApprovalsPageTest extends PageTestBase {
 
     @Test
     void shouldNotVouchForANameThatTheRequesterCanHaveGiven() {
-        contacts.put(new Contact("Landlord\u202e", Address.parse(LANDLORD, "rns").key(), "", false, 1));
+        contacts.put(
+                new Contact("Landlord\u202e", Address.parse(LANDLORD, "rns").key(), "", false, 1));
         String id = request(WalletSteps.wallet("Renter"), "rent of July", Duration.ZERO);
         Page page = open("en", ColorScheme.LIGHT, DESKTOP);
         page.navigate("/#/approvals");

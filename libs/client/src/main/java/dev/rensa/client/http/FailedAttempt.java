@@ -1,5 +1,6 @@
 package dev.rensa.client.http;
 
+import dev.rensa.client.error.UnknownOutcomeException;
 import dev.rensa.client.error.RefusalException;
 import dev.rensa.client.error.RensaException;
 import dev.rensa.client.error.WalletUnavailableException;
@@ -108,9 +109,12 @@ final class FailedAttempt extends Exception {
 
     /** An answer with another status than 2xx. */
     static FailedAttempt answered(int status, HttpHeaders headers, byte[] body) {
-        RefusalException problem = problem(status, body);
+        return answered(problem(status, body), retryAfter(headers.firstValue("Retry-After").orElse("")));
+    }
+
+    static FailedAttempt answered(RefusalException problem, Duration pause) {
+        int status = problem.status();
         String code = problem.code();
-        Duration pause = retryAfter(headers.firstValue("Retry-After").orElse(""));
         String message = String.valueOf(problem.getMessage());
         // A customer waits at the till, and a standstill can last for hours.
         if (code.equals("standstill")) {
@@ -130,8 +134,11 @@ final class FailedAttempt extends Exception {
         return new FailedAttempt(message, problem, code, uncertain, false, Duration.ZERO);
     }
 
-    /** The exception for a call that certainly changed nothing. */
-    RensaException unchanged(HttpCall call) {
+    /** The exception for a call whose last attempt this is. */
+    RensaException thrown(HttpCall call, boolean outcomeUnknown) {
+        if (outcomeUnknown) {
+            return new UnknownOutcomeException(call + " failed: " + getMessage(), call.key(), getCause());
+        }
         return getCause() instanceof RefusalException refusal
                 ? refusal
                 : new WalletUnavailableException(

@@ -1,5 +1,6 @@
 package dev.rensa.client.http;
 
+import dev.rensa.client.error.RensaException;
 import dev.rensa.client.error.RefusalException;
 import dev.rensa.client.error.UnknownOutcomeException;
 import dev.rensa.client.error.WalletUnavailableException;
@@ -95,9 +96,25 @@ public final class WalletConnection implements AutoCloseable {
     /** The same. The reader also learns whether the wallet had accepted the call before this client first sent it. */
     public <T> T send(HttpCall call, BiFunction<JsonObject, Boolean, T> reader) {
         AtomicBoolean mayHaveArrived = new AtomicBoolean();
+        return send(call, mayHaveArrived, (json, replayed) -> reader.apply(json, replayed && !mayHaveArrived.get()));
+    }
+
+    /** Sends a call that stands for several. The reader also learns whether a failed attempt may have arrived. */
+    public <T> T sendBatch(HttpCall call, BiFunction<JsonObject, Boolean, T> reader) {
+        AtomicBoolean mayHaveArrived = new AtomicBoolean();
+        return send(call, mayHaveArrived, (json, replayed) -> reader.apply(json, mayHaveArrived.get()));
+    }
+
+    /** What a single call would throw for a problem that a batch has got in its place. */
+    public static RensaException failureOf(HttpCall single, int status, JsonObject problem, boolean mayHaveArrived) {
+        FailedAttempt failure = FailedAttempt.answered(new RefusalException(status, problem), Duration.ZERO);
+        return failure.thrown(single, !failure.coversEarlier && (mayHaveArrived || failure.uncertain));
+    }
+
+    private <T> T send(HttpCall call, AtomicBoolean mayHaveArrived, BiFunction<JsonObject, Boolean, T> reader) {
         return repeat(call, () -> {
             try {
-                return read(call, (json, replayed) -> reader.apply(json, replayed && !mayHaveArrived.get()));
+                return read(call, reader);
             } catch (FailedAttempt failure) {
                 // The wallet may then replay this client's own attempt.
                 mayHaveArrived.compareAndSet(false, failure.uncertain);
@@ -176,10 +193,7 @@ public final class WalletConnection implements AutoCloseable {
                 outcomeUnknown = !failure.coversEarlier && (outcomeUnknown || (failure.uncertain && !call.onlyReads()));
                 boolean safe = call.repeatable || !failure.uncertain;
                 if (!safe || !failure.temporary || !pauses.pause(failure.retryAfter)) {
-                    throw outcomeUnknown
-                            ? new UnknownOutcomeException(
-                                    call + " failed: " + failure.getMessage(), call.key(), failure.getCause())
-                            : failure.unchanged(call);
+                    throw failure.thrown(call, outcomeUnknown);
                 }
             } catch (RuntimeException e) {
                 // For example, the supplier of tokens failed before a repetition.

@@ -17,6 +17,8 @@ import java.util.stream.Collectors;
 public final class SalesBench {
 
     private static final int FULL_LOAD = 256;
+    private static final int BATCH = 100;
+    private static final int BATCH_CLIENTS = 8;
     private static final int ROUNDS = 7;
     private static final int FIRST_ROUNDS = 6;
     private static final int LIGHT_ROUNDS = 5;
@@ -52,6 +54,7 @@ public final class SalesBench {
             switch (row) {
                 case TRANSFERS -> {
                     atFullLoad(turns, "payments", SaleKind.TRANSFER);
+                    inBatches(turns);
                     paymentsAtLightLoad(turns);
                 }
                 case MAIN -> atFullLoad(turns, "sales", SaleKind.SPEND_AND_EARN);
@@ -92,6 +95,19 @@ public final class SalesBench {
                 name + ", resident memory, wallet",
                 turns.each(network -> network.wallet().residentMebibytes()));
         addMemory(name + ", resident memory, validator", turns.each(SalesBench::nodeMebibytes));
+    }
+
+    /** The baseline gets single requests from {@value #FULL_LOAD} clients instead. */
+    private void inBatches(Turns turns) {
+        Function<ShopNetwork, SalesRound> round = network -> network.isBaseline()
+                ? network.sell(SaleKind.TRANSFER, FULL_LOAD, plan.round())
+                : network.payInBatches(BATCH, BATCH_CLIENTS, plan.round());
+        turns.each(round);
+        String load = "payments, " + BATCH_CLIENTS + " clients with batches of " + BATCH;
+        List<Rounds<SalesRound>> rounds = lightRounds(turns, "batches", LIGHT_ROUNDS, round);
+        addMedian(load, "/s", rounds, SalesRound::perSecond);
+        addMedian(load + ", time to final, p50", "ms", rounds, SalesRound::p50Millis);
+        addMedian(load + ", the wallet's CPU time each", "ms", rounds, each -> each.perSale(Usage::walletMillis));
     }
 
     private void awaitQuietCompilers(Turns turns, SaleKind kind) {

@@ -86,6 +86,16 @@ final class ShopNetwork implements AutoCloseable {
         return timed(before, () -> tills.sell(wallet, kind, tillCount, () -> System.nanoTime() - end < 0));
     }
 
+    SalesRound payInBatches(int size, int clients, Duration duration) {
+        Usage before = usage();
+        long end = System.nanoTime() + duration.toNanos();
+        return timed(before, () -> tills.payInBatches(wallet, size, clients, () -> System.nanoTime() - end < 0));
+    }
+
+    boolean isBaseline() {
+        return version.name().equals(Version.BASELINE);
+    }
+
     SalesRound sellAtRate(SaleKind kind, int perSecond, Duration duration) {
         Duration interval = Duration.ofSeconds(1).dividedBy(perSecond);
         return timed(usage(), () -> tills.sellEvery(interval, wallet, kind, (int) duration.dividedBy(interval)));

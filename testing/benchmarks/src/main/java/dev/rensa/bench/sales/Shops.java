@@ -13,7 +13,9 @@ import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.UUID;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -67,16 +69,27 @@ final class Shops {
         Party shop = of(shops, number);
         Party customer = of(customers, number);
         if (kind == SaleKind.TRANSFER) {
-            return new Post(
-                    ADMIN,
-                    "/wallets/" + customer.id() + "/transfers",
-                    "{'amount':" + kind.spent + ",'memo':'" + number + "','recipient':'" + shop.address() + "'}");
+            return new Post(ADMIN, "/wallets/" + customer.id() + "/transfers", transfer(number));
         }
         return new Post(
                 shop.secret(),
                 "/sales",
                 "{'order':'" + number + "','card':'" + customer.secret() + "','amount':" + kind.spent + ",'earnAmount':"
                         + kind.earned + "}");
+    }
+
+    /** One request with the plain payments of these numbers. */
+    Post batch(List<Integer> numbers) {
+        String items = numbers.stream()
+                .map(number -> "{'walletId':'" + of(customers, number).id() + "','idempotencyKey':'" + UUID.randomUUID()
+                        + "','transfer':" + transfer(number) + "}")
+                .collect(Collectors.joining(","));
+        return new Post(ADMIN, "/transfers/batch", "{'transfers':[" + items + "]}");
+    }
+
+    private String transfer(int number) {
+        return "{'amount':" + SaleKind.TRANSFER.spent + ",'memo':'" + number + "','recipient':'"
+                + of(shops, number).address() + "'}";
     }
 
     /** The address of a sale's customer. */

@@ -1,5 +1,9 @@
 package dev.rensa.wallet.api.payment;
 
+import dev.rensa.service.http.ProblemException;
+import dev.rensa.wallet.api.common.RequestTrace;
+import java.util.concurrent.Semaphore;
+import dev.rensa.wallet.problem.WalletProblem;
 import static dev.rensa.wallet.transfer.recovery.RecoveryNeed.COMPLETE_HISTORY;
 import static dev.rensa.wallet.transfer.recovery.RecoveryNeed.NEXT_NONCE;
 import static dev.rensa.wallet.transfer.recovery.RecoveryNeed.REFUSAL;
@@ -41,16 +45,20 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 @Produces(MediaType.APPLICATION_JSON)
 @RunOnVirtualThread
 @Tag(name = "transfers")
-@Admitted
 public class TransferBatchResource {
 
     private static final int ACCEPTED = 202;
 
+    /** A batch keeps its transfers in memory until it is answered. */
+    private static final int MAX_HELD_TRANSFERS = 20_000;
+
+    private final Semaphore room = new Semaphore(MAX_HELD_TRANSFERS);
     private final BatchSubmitter submitter;
     private final TransferStore store;
     private final TransferPresenter transfers;
     private final ApprovalPresenter approvals;
     private final Waits waits;
+    private final RequestTrace trace;
     private final Caller caller;
 
     TransferBatchResource(
@@ -59,7 +67,9 @@ public class TransferBatchResource {
             TransferPresenter transfers,
             ApprovalPresenter approvals,
             Waits waits,
+            RequestTrace trace,
             Caller caller) {
+        this.trace = trace;
         this.submitter = submitter;
         this.store = store;
         this.transfers = transfers;
@@ -78,8 +88,20 @@ public class TransferBatchResource {
             responseDescription = "A result for each transfer, also if all were refused")
     @APIResponse(responseCode = "503", description = "busy")
     @RecoveryNeeds({COMPLETE_HISTORY, NEXT_NONCE, REFUSAL})
-    public Response createTransfers(
+    public BatchBodies.TransferBatchView createTransfers(
             @NotNull @Valid BatchBodies.NewTransferBatch body, @Context HttpServerRequest request) {
+        if (!room.tryAcquire(body.transfers().size())) {
+            throw new ProblemException(
+                    WalletProblem.BUSY, "the wallet works on too many batches; nothing was changed, try again in a moment");
+        }
+        try {
+            return new BatchBodies.TransferBatchView(results(body, request));
+        } finally {
+            room.release(body.transfers().size());
+        }
+    }
+
+    private List<BatchBodies.BatchResultView> results(BatchBodies.NewTransferBatch body, HttpServerRequest request) {
         List<BatchSubmitter.Outcome> outcomes = submitter.submit(body.transfers(), caller.scope(), caller.actor());
         Map<TransferId, Transfer> accepted = new HashMap<>();
         for (BatchSubmitter.Outcome outcome : outcomes) {
@@ -93,10 +115,7 @@ public class TransferBatchResource {
                     waits.follow(request, accepted, TransferBatchResource::lastOpen, this::again);
             viewOf = transfer -> transfers.transfer(latest.getOrDefault(transfer.id(), transfer), null);
         }
-        List<BatchBodies.BatchResultView> results = views(outcomes, viewOf);
-        return Response.ok(new BatchBodies.TransferBatchView(results))
-                .header(PaymentResponses.REPLAYED, results.stream().anyMatch(BatchBodies.BatchResultView::replayed))
-                .build();
+        return views(outcomes, viewOf);
     }
 
     /** The others have usually ended when this one has, so one wait and one query are enough. */
@@ -124,7 +143,7 @@ public class TransferBatchResource {
                     case BatchSubmitter.Outcome.Submitted(TransferSubmitter.Result.NeedsApproval(var it)) ->
                         new BatchBodies.BatchResultView(ACCEPTED, false, null, approvals.view(it), null);
                     case BatchSubmitter.Outcome.Refused(var problem) ->
-                        new BatchBodies.BatchResultView(problem.status(), false, null, null, problem);
+                        new BatchBodies.BatchResultView(problem.status(), false, null, null, problem.withTraceId(trace.id()));
                 })
                 .toList();
     }

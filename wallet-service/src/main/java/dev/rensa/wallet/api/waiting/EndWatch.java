@@ -1,10 +1,10 @@
 package dev.rensa.wallet.api.waiting;
 
-import dev.rensa.wallet.transfer.TransferEvent;
 import dev.rensa.service.database.DatabaseException;
 import dev.rensa.service.loop.WorkLoop;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferEnds;
+import dev.rensa.wallet.transfer.TransferEvent;
 import dev.rensa.wallet.transfer.TransferId;
 import dev.rensa.wallet.transfer.TransferState;
 import dev.rensa.wallet.transfer.Transition;

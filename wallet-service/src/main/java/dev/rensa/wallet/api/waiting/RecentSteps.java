@@ -1,16 +1,16 @@
 package dev.rensa.wallet.api.waiting;
 
-import java.util.ArrayList;
-import java.time.Duration;
-import java.util.LinkedHashMap;
-import java.util.Optional;
 import dev.rensa.wallet.transfer.RequestLoad;
-import java.util.SequencedMap;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferEvent;
 import dev.rensa.wallet.transfer.TransferId;
 import dev.rensa.wallet.transfer.Transition;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Optional;
+import java.util.SequencedMap;
 
 /** The steps of the transfers that this process has just accepted, so that an answer need not read them. Thread-safe. */
 final class RecentSteps {
@@ -37,7 +37,8 @@ final class RecentSteps {
             }
         }
         while (byTransfer.size() > MAX_TRANSFERS
-                || (!byTransfer.isEmpty() && now - byTransfer.firstEntry().getValue().sinceNanos() > KEPT.toNanos())) {
+                || (!byTransfer.isEmpty()
+                        && now - byTransfer.firstEntry().getValue().sinceNanos() > KEPT.toNanos())) {
             byTransfer.pollFirstEntry();
         }
     }
@@ -46,6 +47,7 @@ final class RecentSteps {
     synchronized Optional<List<TransferEvent>> take(Transfer ended) {
         return Optional.ofNullable(byTransfer.remove(ended.id()))
                 .map(Steps::events)
-                .filter(events -> events.size() == ended.version() + 1 && events.getLast().version() == ended.version());
+                .filter(events ->
+                        events.size() == ended.version() + 1 && events.getLast().version() == ended.version());
     }
 }

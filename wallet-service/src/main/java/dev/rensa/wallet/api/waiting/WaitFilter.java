@@ -104,7 +104,10 @@ class WaitFilter {
                                 id,
                                 false,
                                 ended -> ended.or(() -> transfers.find(id))
-                                        .map(found -> presenter.transfer(found, ended.flatMap(watch::historyOf).orElseGet(() -> transfers.history(id)))));
+                                        .map(found -> presenter.transfer(
+                                                found,
+                                                ended.flatMap(watch::historyOf)
+                                                        .orElseGet(() -> transfers.history(id)))));
                     }
                     case PaymentViews.PayoutView view ->
                         new Subject(new TransferId(view.id()), true, _ -> payouts.again(view));

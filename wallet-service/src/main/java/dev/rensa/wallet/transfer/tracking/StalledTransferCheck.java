@@ -99,14 +99,19 @@ final class StalledTransferCheck {
 
     /** Submits again what one node has accepted a round ago, and no block has. No node is asked, because it could lie. */
     void repeatLate(Network network) {
-        outbox.add(outbox.copies()
-                .late(sent -> writer.call(
-                        network.hash(),
-                        state -> sent.stream()
-                                .flatMap(each -> Stream.ofNullable(state.open().current(each.id())))
-                                .filter(each -> each.state().isUnderWay()
-                                        && state.leases().holds(each.sender()))
-                                .toList())));
+        outbox.add(outbox.copies().late(sent -> writer.call(network.hash(), state -> underWay(state, sent))));
+    }
+
+    /** After a restore of the ledger, {@link #resubmit} decides the order. On the writer thread. */
+    private List<Transfer> underWay(WriterState state, List<Transfer> sent) {
+        if (!phase.allows(RecoveryNeed.SUBMISSION)) {
+            return List.of();
+        }
+        return sent.stream()
+                .flatMap(each -> Stream.ofNullable(state.open().current(each.id())))
+                .filter(each -> each.state().isUnderWay() && !LostTransfer.REASON.equals(each.reasonCode()))
+                .filter(each -> state.leases().holds(each.sender()))
+                .toList();
     }
 
     boolean lacksHistory() {
@@ -163,7 +168,7 @@ final class StalledTransferCheck {
         writer.run(network.hash(), state -> {
             if (state.leases().holds(sender)) {
                 conclude(state, network, found);
-                resubmit(state, state.open().queue(sender), view, follower, questions.sent());
+                resubmit(state, network, sender, view, follower, questions.sent());
             }
         });
         // On a shorter chain a gap may be the nonce of a final transfer, which must be paid again instead.
@@ -272,12 +277,16 @@ final class StalledTransferCheck {
 
     /** On the writer thread. */
     private void resubmit(
-            WriterState state, AccountQueue queue, AccountView view, ChainFollower follower, Set<TransferId> sent) {
+            WriterState state, Network network, PublicKey sender, AccountView view, ChainFollower follower, Set<TransferId> sent) {
+        AccountQueue queue = state.open().queue(sender);
         Set<TransferId> skipped = new HashSet<>(sent);
         skipped.addAll(lostPayments.renew(state, queue, view, follower));
         skipped.addAll(overdue.cancel(state, queue, view));
+        // The node may claim a transaction that it has dropped, and a restart forgets which ones only it has got.
+        boolean isDoubted = network.isQuorum()
+                && outbox.copies().doubts(queue.underWay(), state.journal().now());
         outbox.add(queue.underWay().stream()
-                .filter(transfer -> !skipped.contains(transfer.id()) && isMissing(transfer, view))
+                .filter(transfer -> !skipped.contains(transfer.id()) && (isDoubted || isMissing(transfer, view)))
                 .toList());
     }
 

@@ -1,5 +1,6 @@
 package dev.rensa.wallet.transfer.writer;
 
+import java.time.Duration;
 import dev.rensa.wallet.transfer.Transfer;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,6 +22,8 @@ public final class SecondCopies {
 
     /** A round takes about a second. */
     private static final int WARY_ROUNDS = 60;
+
+    private static final Duration LONG = Duration.ofSeconds(5);
 
     private List<Transfer> ofThisRound = new ArrayList<>();
     private List<Transfer> ofLastRound = List.of();
@@ -48,6 +51,15 @@ public final class SecondCopies {
         return late;
     }
 
+    /** Whether one of these transfers has waited so long that two nodes must get them, whatever the best one says. */
+    public boolean doubts(List<Transfer> underWay, long nowMillis) {
+        boolean isLate = underWay.stream().anyMatch(each -> nowMillis - each.status().updatedAtMillis() > LONG.toMillis());
+        if (isLate) {
+            becomeWary();
+        }
+        return isLate;
+    }
+
     private synchronized List<Transfer> nextRound() {
         List<Transfer> due = ofLastRound;
         ofLastRound = ofThisRound;
@@ -56,7 +68,7 @@ public final class SecondCopies {
         return due;
     }
 
-    private synchronized void becomeWary() {
+    synchronized void becomeWary() {
         waryRounds = WARY_ROUNDS;
     }
 }

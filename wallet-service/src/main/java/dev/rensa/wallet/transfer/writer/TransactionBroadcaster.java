@@ -35,6 +35,9 @@ public final class TransactionBroadcaster implements AutoCloseable {
     private static final Duration STOP = Duration.ofSeconds(10);
     private static final Duration AFTER_FAILURE = Duration.ofMillis(100);
 
+    /** How long a submission waits for the best node before it asks a second one. */
+    private static final Duration ONE_NODE_ALONE = Duration.ofSeconds(1);
+
     /** A full batch of coin transfers fits. One of assets could exceed the body limit of a node many times. */
     private static final int MAX_BYTES = 1024 * 1024;
 
@@ -165,12 +168,14 @@ public final class TransactionBroadcaster implements AutoCloseable {
                 && nodes.usable().size() > 1;
     }
 
-    /** The refusal of one node does not count. */
+    /** The refusal of one node does not count, and nobody waits long for one node. */
     private List<BatchView> submitOnce(List<Transfer> transfers, Function<Node, BatchView> call) {
-        List<BatchView> first = nodes.callBest(1, call);
-        if (first.stream().allMatch(answer -> answer.rejections().isEmpty())) {
+        Optional<BatchView> first = nodes.callBest(ONE_NODE_ALONE, call);
+        if (first.isEmpty()) {
+            outbox.copies().becomeWary();
+        } else if (first.get().rejections().isEmpty()) {
             outbox.copies().sentOnce(transfers);
-            return first;
+            return List.of(first.get());
         }
         return Stream.concat(nodes.callSeveral(call).stream(), first.stream())
                 .limit(Nodes.SUBMISSION_COPIES)

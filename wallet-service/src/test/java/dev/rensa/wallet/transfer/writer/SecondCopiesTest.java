@@ -1,5 +1,6 @@
 package dev.rensa.wallet.transfer.writer;
 
+import java.util.concurrent.CompletableFuture;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rensa.fixture.Patience;
@@ -65,6 +66,30 @@ class SecondCopiesTest {
 
         submit("cake");
         assertThat(chain.mempoolSize()).isEqualTo(2);
+    }
+
+    @Test
+    void shouldPassANodeThatHoldsASubmission() {
+        CompletableFuture<Boolean> end = new CompletableFuture<>();
+        best.holdSubmissionsUntil(end);
+        try {
+            bench.pay(bench.faucet(), SHOP, 5, "tea").join();
+
+            Patience.until("the other node has it", () -> chain.mempoolSize() == 1);
+        } finally {
+            end.complete(true);
+        }
+    }
+
+    @Test
+    void shouldDoubtOnlyATransferThatHasWaitedLong() {
+        List<Transfer> sent = List.of(bench.pay(bench.faucet(), SHOP, 5, "tea").join().transfer());
+        long since = sent.getFirst().status().updatedAtMillis();
+        SecondCopies afterRestart = new SecondCopies();
+
+        assertThat(afterRestart.doubts(sent, since + 1_000)).isFalse();
+        assertThat(afterRestart.doubts(sent, since + 6_000)).isTrue();
+        assertThat(afterRestart.areWanted()).isTrue();
     }
 
     private void submit(String key) {
