@@ -6,9 +6,12 @@ import dev.rensa.client.json.JsonObject;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** A member proposes and signs through its wallet service. */
 class TreasuryCommandsTest {
@@ -60,6 +63,16 @@ class TreasuryCommandsTest {
         assertThat(wallet.sent).isEmpty();
         assertThat(run("proposal sign --yes " + DIGEST).status()).isZero();
         assertThat(wallet.sent).map(ScriptedWallet.Sent::target).containsExactly("POST " + PATH + "/sign");
+    }
+
+    @Test
+    void shouldNameAFileThatHasNoReadableSignature(@TempDir Path folder) throws IOException {
+        Path file = Files.writeString(folder.resolve("safe.sig"), "Access denied.\n");
+
+        CliRun refused = run("proposal attach " + DIGEST + " " + file);
+
+        assertThat(refused.err()).contains("safe.sig: This has no readable signature");
+        assertThat(wallet.sent).isEmpty();
     }
 
     @Test

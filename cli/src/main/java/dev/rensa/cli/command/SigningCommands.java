@@ -122,8 +122,9 @@ public final class SigningCommands {
             @Mixin WalletSession session) {
         byte[] signature = UserFiles.read(file, MAX_SIGNATURE_BYTES, session.terminal());
         TreasuryProposal proposal = choice.proposal(digest, session);
-        SigningText.tellState(
-                outcomeOf(desk(proposal, session).attach(proposal.digest(), declines, signature), session), session);
+        TreasuryDesk desk = desk(proposal, session);
+        TreasuryProposal signed = AccountFile.naming(file, () -> desk.attach(proposal.digest(), declines, signature));
+        SigningText.tellState(outcomeOf(signed, session), session);
     }
 
     @Command(

@@ -3,6 +3,7 @@ package dev.rensa.client;
 import dev.rensa.client.amount.Quantity;
 import dev.rensa.client.http.HttpCall;
 import dev.rensa.client.joint.JointPolicy;
+import dev.rensa.client.joint.OutsideForms;
 import dev.rensa.client.joint.Signer;
 import dev.rensa.client.json.JsonObject;
 import dev.rensa.client.view.Page;
@@ -132,8 +133,13 @@ public final class TreasuryDesk {
                 .header("Accept", "*/*"));
     }
 
-    /** Adds a signature of {@link #bytesToSign}, as a device, a key service or OpenSSL has written it. */
+    /**
+     * Adds a signature of {@link #bytesToSign}, as a device, a key service or OpenSSL has written it.
+     *
+     * @throws dev.rensa.client.error.JointException if it is unreadable
+     */
     public TreasuryProposal attach(String digest, boolean declines, byte[] signature) {
+        OutsideForms.requireSignatures(signature);
         JsonObject body = JsonObject.EMPTY
                 .with("file", Base64.getEncoder().encodeToString(signature))
                 .with("declines", declines);

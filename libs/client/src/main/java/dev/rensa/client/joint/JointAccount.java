@@ -158,7 +158,8 @@ public final class JointAccount {
             }
             return account;
         } catch (IllegalArgumentException e) {
-            throw new JointException("invalid-account", "This is no usable account file: " + e.getMessage() + ".");
+            throw new JointException(
+                    "invalid-account", "This is no usable account file: " + MailDamage.causeOf(json, e) + ".");
         }
     }
 

@@ -42,6 +42,8 @@ public final class OutsideForms {
     /** Also the no-break spaces and invisible characters that e-mails and web pages add. */
     static final Pattern SPACE = Pattern.compile("[\\s\\p{Z}\\p{Cf}]+");
 
+    private static final Pattern PRINTABLE = Pattern.compile("[\\s\\p{Print}]*");
+
     private OutsideForms() {}
 
     /** The compressed key, in hexadecimal digits. */
@@ -77,6 +79,22 @@ public final class OutsideForms {
                 .map(same -> (y.testBit(0) ? "03" : "02") + point.group(3));
     }
 
+    /**
+     * Like {@link #signatures}, but never empty.
+     *
+     * @throws JointException if the input has no readable signature
+     */
+    public static List<String> requireSignatures(byte[] input) {
+        List<String> found = signatures(input);
+        if (found.isEmpty()) {
+            throw new JointException(
+                    "unreadable-signature",
+                    "This has no readable signature. Give DER or the raw signature, as bytes, hexadecimal digits, base64"
+                            + " or the JSON of a key service.");
+        }
+        return found;
+    }
+
     /** Each {@code r ‖ s} that the input can mean, with the lower s, in hexadecimal digits. */
     public static List<String> signatures(byte[] input) {
         List<String> found = new ArrayList<>();
@@ -101,7 +119,10 @@ public final class OutsideForms {
             return Optional.empty();
         }
         int endOfR = 8 + 2 * HexFormat.fromHexDigits(der, 6, 8);
-        return endOfR > 8 && endOfR + 4 < der.length() && der.startsWith("02", endOfR)
+        return endOfR > 8
+                        && endOfR + 4 < der.length()
+                        && der.startsWith("02", endOfR)
+                        && der.length() == endOfR + 4 + 2 * HexFormat.fromHexDigits(der, endOfR + 2, endOfR + 4)
                 ? normalise(der.substring(8, endOfR), der.substring(endOfR + 4))
                 : Optional.empty();
     }
@@ -117,8 +138,10 @@ public final class OutsideForms {
     /** The bytes that the input can stand for, in hexadecimal digits. */
     private static Stream<String> readings(byte[] input, List<String> fields) {
         String text = textOf(input);
+        // A sentence of 64 letters has the length of a raw signature.
+        boolean isText = PRINTABLE.matcher(text).matches();
         return Stream.concat(
-                Stream.of(HEX.formatHex(input)),
+                isText ? Stream.empty() : Stream.of(HEX.formatHex(input)),
                 Stream.concat(Stream.of(text), ofJson(text, fields)).flatMap(OutsideForms::ofText));
     }
 

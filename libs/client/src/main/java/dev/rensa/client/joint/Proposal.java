@@ -107,7 +107,8 @@ public final class Proposal {
         } catch (IllegalArgumentException e) {
             throw new JointException(
                     "invalid-proposal",
-                    "This is no usable proposal: " + e.getMessage() + ". Ask for the file again, as an attachment.");
+                    "This is no usable proposal: " + MailDamage.causeOf(json, e)
+                            + ". Ask for the file again, as an attachment.");
         }
     }
 
@@ -248,14 +249,7 @@ public final class Proposal {
      * @throws JointException if it is unreadable, or if no key of the policy has made it for this proposal
      */
     public Proposal withSignature(byte[] signature) {
-        List<String> candidates = OutsideForms.signatures(signature);
-        if (candidates.isEmpty()) {
-            throw new JointException(
-                    "unreadable-signature",
-                    "This has no readable signature. Give DER or the raw signature, as bytes, hexadecimal digits, base64"
-                            + " or the JSON of a key service.");
-        }
-        for (String candidate : candidates) {
+        for (String candidate : OutsideForms.requireSignatures(signature)) {
             for (Signer signer : signers()) {
                 if (SignerCurve.verify(signer.key(), digestDigits(), candidate)) {
                     return with(Map.of(signer.key(), candidate));

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.core.io.JsonEOFException;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
@@ -25,18 +26,30 @@ final class JsonText {
 
     static JsonObject read(String json) {
         // Editors on Windows put a byte-order mark before a saved file.
-        try (JsonParser parser = FACTORY.createParser(json.startsWith("\uFEFF") ? json.substring(1) : json)) {
-            if (parser.nextToken() == JsonToken.START_OBJECT) {
-                JsonObject object = readObject(parser);
-                if (parser.nextToken() == null) {
-                    return object;
-                }
+        String text = (json.startsWith("\uFEFF") ? json.substring(1) : json).strip();
+        if (!text.startsWith("{")) {
+            throw new IllegalArgumentException(whyNoObject(text));
+        }
+        try (JsonParser parser = FACTORY.createParser(text.toCharArray())) {
+            parser.nextToken();
+            JsonObject object = readObject(parser);
+            if (!text.substring((int) parser.currentLocation().getCharOffset()).isBlank()) {
+                throw new IllegalArgumentException("other text stands after the JSON's last }");
             }
+            return object;
+        } catch (JsonEOFException e) {
+            throw new IllegalArgumentException("the text is cut");
         } catch (IOException e) {
             // The parser's message quotes the text, which may contain a secret.
             throw new IllegalArgumentException("the text is not valid JSON, or has a field twice");
         }
-        throw new IllegalArgumentException("the text is not one JSON object");
+    }
+
+    private static String whyNoObject(String text) {
+        if (text.isEmpty()) {
+            return "the text is empty";
+        }
+        return text.contains("{") ? "other text stands before the JSON's first {" : "the text is no JSON object";
     }
 
     private static JsonObject readObject(JsonParser parser) throws IOException {

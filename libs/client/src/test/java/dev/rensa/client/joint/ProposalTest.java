@@ -31,13 +31,16 @@ import dev.rensa.protocol.transaction.AssetTransaction;
 import dev.rensa.protocol.transaction.OperationKind;
 import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.protocol.transaction.TransferBody;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.UnaryOperator;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 
@@ -227,6 +230,35 @@ class ProposalTest {
 
         assertThat(Proposal.parse(account, file.replaceAll(".{76}", "$0\r\n")).toJson())
                 .isEqualTo(file);
+    }
+
+    @Test
+    void shouldNameWhatAnEmailHasDoneToAFile() {
+        Map<String, UnaryOperator<String>> damages = Map.of(
+                "begin with >", file -> "Ann wrote:\n> " + file.replaceAll(".{76}", "$0\r\n> "),
+                "typographic", file -> file.replaceAll("\"([^\"]*)\"", "“$1”"),
+                "stands before", file -> "Dear Bob,\n\n" + file + "\n\nAnn",
+                "stands after", file -> file + "\n-- \nAnn",
+                "is cut", file -> file.substring(0, file.length() - 1),
+                "is empty", file -> "\r\n");
+
+        damages.forEach((cause, damage) -> {
+            assertThatThrownBy(() -> Proposal.parse(account, damage.apply(payment.toJson())))
+                    .hasMessageContaining(cause);
+            assertThatThrownBy(() -> JointAccount.parse(damage.apply(account.toJson())))
+                    .hasMessageContaining(cause);
+        });
+    }
+
+    @Test
+    void shouldCallNeitherASentenceNorACutSignatureWrong() {
+        String sentence = "Error: the key service has refused the request of this user.\n";
+        String cut = "30440220" + "11".repeat(32) + "0220" + "22".repeat(12);
+
+        for (String text : List.of(sentence, cut)) {
+            assertThat(code(() -> payment.withSignature(text.getBytes(StandardCharsets.UTF_8))))
+                    .isEqualTo("unreadable-signature");
+        }
     }
 
     @Test
