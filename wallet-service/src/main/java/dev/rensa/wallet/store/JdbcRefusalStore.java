@@ -8,8 +8,10 @@ import dev.rensa.wallet.transfer.RequestTakenException;
 import jakarta.inject.Singleton;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * Refusals in a table. The transaction that notes a refusal and one that accepts the same request exclude each other:
@@ -69,7 +71,18 @@ public final class JdbcRefusalStore implements RefusalStore {
 
     @Override
     public boolean isClosed(long request) {
-        return database.number("SELECT COUNT(*) FROM closed_request WHERE request = ?", request) > 0;
+        return !closedAmong(database, List.of(request)).isEmpty();
+    }
+
+    static Set<Long> closedAmong(Database database, List<Long> requests) {
+        Set<Long> closed = new HashSet<>();
+        for (List<Long> chunk : Sql.chunks(requests)) {
+            closed.addAll(database.query(
+                    "SELECT request FROM closed_request WHERE request IN " + Sql.placeholders(chunk.size()),
+                    row -> row.getLong(1),
+                    chunk));
+        }
+        return closed;
     }
 
     private boolean excludeAttempts(Sql sql, long request) throws SQLException {

@@ -142,6 +142,11 @@ public final class JdbcTransferStore implements TransferStore {
     }
 
     @Override
+    public Set<Long> closedAmong(List<Long> requests) {
+        return JdbcRefusalStore.closedAmong(database, requests);
+    }
+
+    @Override
     public List<Transfer> open(BlockHash network, ReplicaId holder) {
         return sent.withFormer(OPEN + HELD + " ORDER BY id", network, network.toHex(), holder.value());
     }

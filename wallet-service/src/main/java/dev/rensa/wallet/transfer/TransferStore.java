@@ -95,6 +95,9 @@ public interface TransferStore {
                 network, keys.stream().map(key -> new RequestKey(wallet, key)).collect(Collectors.toSet()));
     }
 
+    /** Those of some {@link Attempt#request}s that their clients have given up. */
+    Set<Long> closedAmong(List<Long> requests);
+
     /** Open transfers of all accounts that a replica holds, oldest first. */
     List<Transfer> open(BlockHash network, ReplicaId holder);
 

@@ -13,7 +13,10 @@ import dev.rensa.wallet.fixture.FakeNetwork;
 import dev.rensa.wallet.fixture.Rounds;
 import dev.rensa.wallet.fixture.WalletSteps;
 import dev.rensa.wallet.store.WalletDatabase;
+import dev.rensa.wallet.transfer.ReplicaId;
+import dev.rensa.wallet.transfer.engine.TransferEngine;
 import dev.rensa.wallet.transfer.recovery.RestoreReview;
+import dev.rensa.wallet.transfer.writer.TransferWriter;
 import io.quarkus.test.common.QuarkusTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.http.ContentType;
@@ -21,6 +24,7 @@ import io.restassured.response.Response;
 import io.restassured.response.ValidatableResponse;
 import jakarta.inject.Inject;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -37,6 +41,9 @@ class OutcomesApiTest {
 
     @Inject
     RestoreReview review;
+
+    @Inject
+    TransferEngine engine;
 
     private String payer;
     private String payment;
@@ -82,6 +89,24 @@ class OutcomesApiTest {
         String approval =
                 post("transfers", "waits", payment.formatted("1")).extract().path("id");
         close(payer, "waits").body("unpaid", equalTo(false), "approval.id", equalTo(approval));
+    }
+
+    @Test
+    void shouldRefuseAClosedKeyWithoutReloadingTheWriter() {
+        close(payer, "gone");
+        ReplicaId loaded = loadedState();
+
+        requestsOfEachKind().forEach((path, body) -> {
+            post(path, "gone", body).body("code", equalTo("idempotency-key-closed"));
+
+            assertThat(loadedState()).as(path).isEqualTo(loaded);
+        });
+    }
+
+    /** Each load of the writer's state gets a new id. */
+    private ReplicaId loadedState() {
+        TransferWriter writer = engine.writer();
+        return writer.call(chain.network(), _ -> Objects.requireNonNull(writer.replica()));
     }
 
     @Test

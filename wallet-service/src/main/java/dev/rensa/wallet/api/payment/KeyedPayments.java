@@ -11,12 +11,12 @@ import dev.rensa.wallet.node.AccountViews;
 import dev.rensa.wallet.node.Nodes;
 import dev.rensa.wallet.payment.PayoutSubmitter;
 import dev.rensa.wallet.payment.TransferSubmitter;
-import dev.rensa.wallet.problem.WalletProblem;
 import dev.rensa.wallet.transfer.Attempt;
 import dev.rensa.wallet.transfer.Marks;
 import dev.rensa.wallet.transfer.RefusalStore;
 import dev.rensa.wallet.transfer.RequestTakenException;
 import dev.rensa.wallet.transfer.TransferRefusedException;
+import dev.rensa.wallet.transfer.writer.IdempotencyKeys;
 import dev.rensa.wallet.transfer.writer.PaidRequests;
 import dev.rensa.wallet.transfer.writer.Payouts;
 import jakarta.inject.Singleton;
@@ -83,9 +83,13 @@ final class KeyedPayments {
     /** The same for a payout. */
     Payouts.Accepted payout(
             Wallet wallet, int account, String key, Supplier<String> hash, Supplier<Payouts.Accepted> submit) {
+        List<String> name = nameOfPayout(wallet, key);
         return answer(
-                nameOfPayout(wallet, key),
-                submit,
+                name,
+                () -> {
+                    requireOpen(name);
+                    return submit.get();
+                },
                 () -> payouts.earlier(network(), wallet.id(), key, hash).map(it -> new Payouts.Accepted(it, true)),
                 () -> isUnknownToLedger(wallet, account, PayoutSubmitter.firstMarks(wallet.id(), key)));
     }
@@ -108,7 +112,10 @@ final class KeyedPayments {
                     | VaultLockedException
                     | NodeUnavailableException
                     | RequestTakenException e) {
-                return earlier.get().orElseThrow(() -> closedOr(name, e));
+                return earlier.get().orElseGet(() -> {
+                    requireOpen(name);
+                    throw e;
+                });
             }
         };
         // The ledger comes first, because another attempt can give a forgotten transaction its record meanwhile.
@@ -118,13 +125,11 @@ final class KeyedPayments {
                 () -> isUnknownToLedger.getAsBoolean() && earlier.get().isEmpty());
     }
 
-    /** The commit refuses a closed key, so that other payments need no further query. */
-    private RuntimeException closedOr(List<String> name, RuntimeException refusal) {
-        return refusals.isClosed(Attempt.requestOf(name))
-                ? new ProblemException(
-                        WalletProblem.IDEMPOTENCY_KEY_CLOSED,
-                        "the request with this Idempotency-Key was given up: use a new key for a new payment")
-                : refusal;
+    /** A transfer is checked here only after a refusal, because the writer checks all of a commit with one query. */
+    private void requireOpen(List<String> name) {
+        if (refusals.isClosed(Attempt.requestOf(name))) {
+            throw IdempotencyKeys.closedKey();
+        }
     }
 
     private boolean isUnknownToLedger(Wallet wallet, int account, List<Hash> marks) {

@@ -464,7 +464,7 @@ public final class TransferWriter implements AutoCloseable {
                 accepts.stream().map(WriterCommand.Accept::request).toList();
         current.loader()
                 .claim(requests.stream().map(request -> request.from().key()).toList());
-        IdempotencyKeys keys = new IdempotencyKeys(store, network, requests);
+        IdempotencyKeys keys = new IdempotencyKeys(store, network, accepts);
         ForeignSpending.Stored foreign = current.admission().readForeign(requests);
         List<Transition> requested = new ArrayList<>();
         IdentityHashMap<CompletableFuture<Acceptance>, Acceptance> answers = new IdentityHashMap<>();
@@ -498,6 +498,7 @@ public final class TransferWriter implements AutoCloseable {
         if (earlier.isPresent()) {
             return new Acceptance(earlier.get(), true);
         }
+        keys.requireOpen(accept.attempt());
         String approval = request.approval();
         if (approval != null && !store.isApproved(approval)) {
             throw new TransferRefusedException(WalletProblem.DECIDED, "this transfer was refused meanwhile");
