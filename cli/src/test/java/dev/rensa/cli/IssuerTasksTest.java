@@ -174,6 +174,24 @@ class IssuerTasksTest {
     }
 
     @Test
+    void shouldAdviseThePlainSpellingForTheNextOwnerOfAFullWidthReference() {
+        customers("７");
+        wallet.on(TRIAL, "{'erased':[{'reference':'７'}]}");
+
+        assertThat(run("move-in pom.xml --asset POINT --yes")).contains("write the number without full-width");
+    }
+
+    @Test
+    void shouldKeepAnErasedReferenceWithALostNewOwnerInTheCheckOfALongTable() {
+        customers(IntStream.rangeClosed(2, 301).mapToObj(String::valueOf).toArray(String[]::new));
+        wallet.on(TRIAL, "{'reused':['8']}");
+
+        run("move-in pom.xml --asset POINT --preview");
+
+        assertThat(wallet.sent.getLast().body().texts("withoutWallet")).containsExactly("8");
+    }
+
+    @Test
     void shouldAskAboutTheErasuresOfALongTableInSteps() {
         customers(IntStream.rangeClosed(2, 301).mapToObj(String::valueOf).toArray(String[]::new));
         wallet.on(TRIAL, "{'erased':[{'reference':'8'}]}");

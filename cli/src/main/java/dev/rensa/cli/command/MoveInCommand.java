@@ -228,8 +228,12 @@ public final class MoveInCommand {
     private void requireRecipient(Line line, boolean isIssued, WalletSession session) {
         String reference = line.recipient();
         if (isIssued && !customers.containsKey(reference) && !formerAddresses.containsKey(reference)) {
-            throw CommandFailure.usage("The customer " + reference + " was erased. Remove the line. If another person"
-                    + " has this number now, first sign that person up under New customer on the wallet's page.");
+            throw CommandFailure.usage(
+                    "The customer " + reference + " was erased. Remove the line. If another person"
+                            + " has this number now, first sign that person up under New customer on the wallet's page."
+                            + (NameBook.narrow(reference).equals(reference)
+                                    ? ""
+                                    : " Then write the number without full-width characters in the table, as the page stores it."));
         }
         RensaWallet wallet = wallets.get(reference);
         if (wallet != null && line.equals(customers.get(reference))) {
@@ -239,7 +243,7 @@ public final class MoveInCommand {
 
     /**
      * The customers without a wallet. Of a long table, only those remain that look alike, or that the wallet service has
-     * called erased or ambiguous.
+     * called erased, reused or ambiguous.
      */
     private List<String> maybeErased(Asset asset, RensaWallet issuer, Sending sending) {
         List<String> missing = customers.keySet().stream()
@@ -253,6 +257,7 @@ public final class MoveInCommand {
             List<String> some = missing.subList(from, Math.min(from + CHECKED_AT_ONCE, missing.size()));
             JsonObject answer = check(JsonObject.EMPTY, some, asset, issuer, sending);
             doubtful.addAll(answer.list("erased", each -> each.text("reference")));
+            doubtful.addAll(answer.texts("reused"));
             doubtful.addAll(answer.list("ambiguous", each -> each.text("reference")));
         }
         CustomerReferences.lookAlikes(missing).forEach(doubtful::addAll);

@@ -7,6 +7,7 @@ import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.text.Normalizer;
 import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.UUID;
 import javax.crypto.KDF;
 import javax.crypto.spec.HKDFParameterSpec;
@@ -52,6 +53,14 @@ final class CustomerSeed implements AutoCloseable {
     WalletId id(String name) {
         return new WalletId(UUID.nameUUIDFromBytes(expand(seed, "rensa/customer-id\n" + name, DERIVED_LENGTH))
                 .toString());
+    }
+
+    ReferenceHash hashOf(String reference) {
+        return new ReferenceHash(hash(reference), hash(new TypedReference(reference).plain()));
+    }
+
+    private String hash(String reference) {
+        return HexFormat.of().formatHex(expand(seed, "rensa/erased-reference\n" + reference, DERIVED_LENGTH));
     }
 
     WalletSecret secret(String name) {

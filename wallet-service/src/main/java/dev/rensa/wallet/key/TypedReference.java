@@ -2,6 +2,7 @@ package dev.rensa.wallet.key;
 
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -13,15 +14,21 @@ public record TypedReference(String typed) {
     /** The distance from an ASCII character to its full-width form. */
     private static final int FULL_WIDTH = 'Ａ' - 'A';
 
-    /** The key of the hyphen also gives a long vowel mark or a bar. Beside kana, these belong to a word. */
-    private static final Pattern DASH = Pattern.compile("(?<=[0-9A-Za-z])[\\p{Pd}−ーｰ](?=[0-9A-Za-z])");
+    /** The key of the hyphen also gives a long vowel mark or a bar. */
+    private static final int[] DASHES = IntStream.rangeClosed(0, Character.MAX_VALUE)
+            .filter(each -> Character.getType(each) == Character.DASH_PUNCTUATION || "−ーｰ".indexOf(each) >= 0)
+            .toArray();
+
+    /** Beside kana, a dash belongs to a word. */
+    private static final Pattern DASH = Pattern.compile(
+            "(?<=[0-9A-Za-z])[" + Pattern.quote(new String(DASHES, 0, DASHES.length)) + "](?=[0-9A-Za-z])");
 
     /** The spelling of a new wallet, with ASCII in place of full-width characters. */
     public String plain() {
         return DASH.matcher(narrow()).replaceAll("-");
     }
 
-    /** The spellings that an existing wallet may have, the likeliest first. */
+    /** The usual spellings, the likeliest first. They find a wallet whose reference is not stored. */
     public List<String> spellings() {
         String plain = plain();
         String wide = wide();
@@ -34,8 +41,22 @@ public record TypedReference(String typed) {
                 .toList();
     }
 
-    /** The plain spelling in full-width characters. */
-    public String wide() {
+    /** The plain spelling, or the full-width one if the plain one was typed. */
+    public String inOtherWidth() {
+        return plain().equals(typed) ? wide() : plain();
+    }
+
+    /** The characters that can stand for one of a plain spelling, in ascending order. */
+    static IntStream formsOf(int letter) {
+        return switch (letter) {
+            case '-' -> IntStream.of(DASHES);
+            case ' ' -> IntStream.of(letter, '\u3000');
+            default ->
+                letter >= '!' && letter <= '~' ? IntStream.of(letter, letter + FULL_WIDTH) : IntStream.of(letter);
+        };
+    }
+
+    private String wide() {
         return shift(plain(), '!', '~', FULL_WIDTH);
     }
 

@@ -43,6 +43,9 @@ public interface WalletStore {
     /** Like {@link #list} with a prefix, followed by the wallets that have its {@link NameWords}. */
     List<Wallet> search(WalletQuery query);
 
+    /** The first stored reference that is not before this text, in the order of code points. */
+    Optional<String> firstReferenceFrom(String text);
+
     /** Indexes some thousand new and renamed wallets. A search is slower while many remain, but finds them too. */
     void indexNames();
 
@@ -63,8 +66,22 @@ public interface WalletStore {
     /**
      * Replaces a wallet's label, and deletes its reference, the names of its accounts, and its contacts. It records the
      * erasure also if no wallet has the id.
+     *
+     * @param reference null keeps the hash of an earlier erasure
      */
-    void eraseName(WalletId id, String label);
+    void eraseName(WalletId id, String label, @Nullable ReferenceHash reference);
+
+    /** The first accounts of the erased wallets that had exactly this reference, the oldest first. */
+    List<PublicKey> erasedAccounts(ReferenceHash reference);
+
+    /** Whether an erased wallet had a reference with the same plain spelling. */
+    boolean hasErasedAlike(ReferenceHash reference);
+
+    /** Whether any erasure has no hash of a reference. */
+    boolean hasErasedWithoutHash();
+
+    /** Whether the wallet with this account was erased, and has left no hash of a reference. */
+    boolean isErasedWithoutHash(PublicKey account);
 
     boolean isErased(WalletId id);
 

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Creates wallets, adds accounts, and hands signing keys to the signer. Thread-safe. */
@@ -39,7 +40,8 @@ public final class Wallets {
     }
 
     /**
-     * A wallet with a mnemonic that exists already; the mnemonic stays the caller's.
+     * A wallet with a mnemonic that exists already; the mnemonic stays the caller's. A lost wallet whose erasure was repeated
+     * returns without its name.
      *
      * @param passphrase BIP-39's, empty for none
      * @throws WalletExistsException if a wallet holds it
@@ -185,18 +187,51 @@ public final class Wallets {
         store.rename(id, label);
     }
 
-    /** Erases the names of a wallet, and revokes its cards. Its id, its keys and its payments stay, so the books still add up. */
+    /**
+     * Erases the names of a wallet. Its id, its keys and its payments stay, so the books still add up.
+     *
+     * @throws VaultLockedException if the wallet has a reference, whose hash needs the seed
+     */
     public void eraseName(WalletId id) {
-        store.eraseName(id, "erased-" + id.value());
+        eraseName(id, store.find(id).map(Wallet::reference).orElse(null));
+    }
+
+    /** The same for a wallet whose reference the database may have lost. */
+    public void eraseName(WalletId id, @Nullable String reference) {
+        store.eraseName(id, erasedLabel(id), reference == null ? null : hashOf(reference));
         synchronized (payers) {
             payers.remove(id);
         }
     }
 
-    /** How the stored wallets spell a reference, the likeliest first. */
+    private static String erasedLabel(WalletId id) {
+        return "erased-" + id.value();
+    }
+
+    private ReferenceHash hashOf(String reference) {
+        try (CustomerSeed seed = vault.seed()) {
+            return seed.hashOf(reference);
+        }
+    }
+
+    /** The first accounts of the wallets whose erasures have left the hash of this reference, the oldest first. */
+    public List<PublicKey> erasedAccounts(String reference) {
+        return store.erasedAccounts(hashOf(reference));
+    }
+
+    /** Whether an erasure has left the hash of a reference with the same plain spelling. */
+    public boolean hasErasedAlike(String reference) {
+        return store.hasErasedAlike(hashOf(reference));
+    }
+
+    /** How the stored wallets spell a reference, the typed spelling first. */
     public List<String> spellingsOf(TypedReference reference) {
-        return reference.spellings().stream()
-                .filter(each -> !list(WalletQuery.ofReference(each)).isEmpty())
+        return Stream.concat(
+                        Stream.of(reference.typed())
+                                .filter(typed ->
+                                        !list(WalletQuery.ofReference(typed)).isEmpty()),
+                        SpellingSearch.find(reference, store).stream())
+                .distinct()
                 .toList();
     }
 
@@ -210,9 +245,14 @@ public final class Wallets {
         return store.hasErased();
     }
 
-    /** Whether a stored wallet whose name was erased has this account. */
-    public boolean isErased(PublicKey account) {
-        return store.holderOf(account).filter(store::isErased).isPresent();
+    /** Whether any erasure knew no reference: one of release 0.8, or one of a wallet that a restore had lost. */
+    public boolean hasErasedWithoutHash() {
+        return store.hasErasedWithoutHash();
+    }
+
+    /** Whether such an erasure concerns the stored wallet with this account. */
+    public boolean isErasedWithoutHash(PublicKey account) {
+        return store.isErasedWithoutHash(account);
     }
 
     /** Names an account; null removes its name. */
@@ -328,11 +368,19 @@ public final class Wallets {
     }
 
     private synchronized Wallet add(WalletId id, WalletName name, WalletSecret secret, WriteScope scope) {
-        Wallet wallet =
-                withFirstAccount(id, name, AccountKeys.publicKeys(secret, 1).getFirst());
+        boolean isErased = store.isErased(id);
+        Wallet wallet = withFirstAccount(
+                id,
+                isErased ? new WalletName(erasedLabel(id), null) : name,
+                AccountKeys.publicKeys(secret, 1).getFirst());
         requireNoPayer(wallet.accounts().getFirst().key());
         String sealed = seal(id, secret);
-        scope.write(wallet, () -> store.add(wallet, Optional.of(sealed)));
+        scope.write(wallet, () -> {
+            store.add(wallet, Optional.of(sealed));
+            if (isErased) {
+                eraseName(id, name.reference());
+            }
+        });
         return wallet;
     }
 

@@ -100,7 +100,7 @@ public final class Generations {
                     wallets.addDerived(former.derived().labelled("erased"), true);
                     received.requestSearches();
                 }
-                wallets.eraseName(id);
+                wallets.eraseName(id, former.derived().wallet().reference());
             });
         }
     }

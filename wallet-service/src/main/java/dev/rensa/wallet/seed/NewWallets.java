@@ -138,9 +138,12 @@ public final class NewWallets {
                 .anyMatch(owner -> isUsed(owner.derived()));
     }
 
-    /** The first accounts of the erased wallets that had this reference and no passphrase. It derives some keys. */
+    /**
+     * The first accounts of the erased wallets that had this reference and no passphrase. It derives some keys, so it
+     * answers only if an erasure has left no hash for {@link Wallets#erasedAccounts}.
+     */
     public List<PublicKey> erasedAccounts(String reference) {
-        if (!wallets.hasErased()) {
+        if (!wallets.hasErasedWithoutHash()) {
             return List.of();
         }
         WalletName name = new WalletName(reference, reference);

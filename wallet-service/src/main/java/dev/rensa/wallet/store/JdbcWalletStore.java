@@ -8,6 +8,7 @@ import dev.rensa.wallet.books.Announcer;
 import dev.rensa.wallet.books.BookCoverage;
 import dev.rensa.wallet.key.Account;
 import dev.rensa.wallet.key.AccountRows;
+import dev.rensa.wallet.key.ReferenceHash;
 import dev.rensa.wallet.key.Wallet;
 import dev.rensa.wallet.key.WalletExistsException;
 import dev.rensa.wallet.key.WalletId;
@@ -123,6 +124,16 @@ public final class JdbcWalletStore implements WalletStore {
     }
 
     @Override
+    public Optional<String> firstReferenceFrom(String text) {
+        String reference = database.dialect().bytewise("reference");
+        return database.first(
+                "SELECT reference FROM wallet WHERE reference IS NOT NULL AND " + reference + " >= ? ORDER BY "
+                        + reference + " LIMIT 1",
+                row -> row.getString(1),
+                text);
+    }
+
+    @Override
     public void indexNames() {
         NameIndex.update(database);
     }
@@ -172,13 +183,20 @@ public final class JdbcWalletStore implements WalletStore {
     }
 
     @Override
-    public void eraseName(WalletId id, String label) {
+    public void eraseName(WalletId id, String label, @Nullable ReferenceHash reference) {
         database.write(sql -> {
             sql.update(
                     "UPDATE wallet SET label = ?, reference = NULL, indexed_label = NULL WHERE id = ?",
                     label,
                     id.value());
             sql.update("INSERT INTO erased_wallet (id) VALUES (?) ON CONFLICT DO NOTHING", id.value());
+            if (reference != null) {
+                sql.update(
+                        "UPDATE erased_wallet SET reference_hash = ?, plain_hash = ? WHERE id = ?",
+                        reference.exact(),
+                        reference.plain(),
+                        id.value());
+            }
             NameIndex.remove(sql, List.of(id.value()));
             NoteColumns.erase(sql, id);
             sql.update("UPDATE account SET label = NULL WHERE wallet_id = ?", id.value());
@@ -197,6 +215,38 @@ public final class JdbcWalletStore implements WalletStore {
     @Override
     public boolean hasErased() {
         return database.number("SELECT 1 FROM erased_wallet LIMIT 1") == 1;
+    }
+
+    @Override
+    public List<PublicKey> erasedAccounts(ReferenceHash reference) {
+        return database
+                .query(
+                        AccountRows.SELECT + " WHERE account_index = 0 AND wallet_id IN"
+                                + " (SELECT id FROM erased_wallet WHERE reference_hash = ?) ORDER BY created_at",
+                        AccountRows::read,
+                        reference.exact())
+                .stream()
+                .map(Account::key)
+                .toList();
+    }
+
+    @Override
+    public boolean hasErasedAlike(ReferenceHash reference) {
+        return database.number("SELECT 1 FROM erased_wallet WHERE plain_hash = ? LIMIT 1", reference.plain()) == 1;
+    }
+
+    @Override
+    public boolean hasErasedWithoutHash() {
+        return database.number("SELECT 1 FROM erased_wallet WHERE reference_hash IS NULL LIMIT 1") == 1;
+    }
+
+    @Override
+    public boolean isErasedWithoutHash(PublicKey account) {
+        return database.number(
+                        "SELECT 1 FROM account JOIN erased_wallet ON erased_wallet.id = account.wallet_id"
+                                + " WHERE public_key = ? AND reference_hash IS NULL",
+                        account.toHex())
+                == 1;
     }
 
     private static Wallet read(ResultSet row) throws SQLException {

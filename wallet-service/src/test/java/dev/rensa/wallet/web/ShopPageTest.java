@@ -202,6 +202,27 @@ class ShopPageTest extends PageTestBase {
     }
 
     @Test
+    void shouldNotFindAStoredCustomerInPlaceOfALostOneOfTheOtherWidth() {
+        openTheShop(true);
+        customer("4711400");
+        String lost = new Address("rns", customers.keyOf("４７１１４００", Customers.Origin.ADMINISTRATOR)).toString();
+        carryOut(shop, chain, move("issue", "30", points, lost));
+        database.update("INSERT INTO restore_review (id, cause, lost_from, lost_until, compared, confirmed_at)"
+                + " VALUES (1, 'restore', 1000, 2000, 1, 3000)");
+        try {
+            review.refresh();
+
+            given().queryParams("reference", "４７１１４００", "anyWidth", true)
+                    .get("/wallets")
+                    .then()
+                    .body("wallets", empty());
+        } finally {
+            database.update("DELETE FROM restore_review");
+            review.refresh();
+        }
+    }
+
+    @Test
     void shouldFinishOneSignUpWithOneValidCardAfterLostAnswersAndAReload() {
         Page desk = signIn(key("enroller"), "/new/customer");
         loseOneAnswer(desk, "customer=true");

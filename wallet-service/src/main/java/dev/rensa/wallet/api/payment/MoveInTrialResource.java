@@ -42,6 +42,7 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -49,6 +50,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
@@ -123,6 +125,7 @@ public class MoveInTrialResource {
      * @param defaultLastDay of the lines without one of their own, if there are any
      * @param frozen the customers whose lines would end unpaid
      * @param erased the customers who must get no wallet
+     * @param reused those references of erased customers whose next owners a restore has lost
      * @param ambiguous some new references that may mean another customer. If there are any, nothing else was checked
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -131,9 +134,10 @@ public class MoveInTrialResource {
             @Nullable String defaultLastDay,
             List<String> frozen,
             List<ErasedCustomer> erased,
+            List<String> reused,
             List<AmbiguousReference> ambiguous) {}
 
-    /** A new reference, and its other spelling in the table, or of a wallet that is stored or was erased. */
+    /** A new reference, and its other spelling in the table, or of a wallet that is stored, lost or erased. */
     public record AmbiguousReference(String reference, String other) {}
 
     /** A customer of the table who was erased. It has an address if an earlier run has paid that. */
@@ -163,15 +167,18 @@ public class MoveInTrialResource {
         List<String> others = body.withoutWallet();
         List<AmbiguousReference> ambiguous = others == null ? List.of() : ambiguousAmong(others);
         if (!ambiguous.isEmpty()) {
-            return new MoveInTrial(false, null, List.of(), List.of(), ambiguous);
+            return new MoveInTrial(false, null, List.of(), List.of(), List.of(), ambiguous);
         }
-        Set<String> vacant = others == null ? Set.of() : vacantAmong(others);
+        Set<String> onceErased = others == null ? Set.of() : those(others, customers::wasErased);
+        Set<String> vacant = those(onceErased, customers::isVacant);
+        List<String> reused =
+                onceErased.stream().filter(each -> !vacant.contains(each)).toList();
         Map<String, PublicKey> former = others == null || given.isEmpty()
                 ? Map.of()
-                : customers.erasedAndPaid(WalletLookup.account(issuer, account), key, references, vacant);
+                : customers.erasedAndPaid(WalletLookup.account(issuer, account), key, references, onceErased);
         List<ErasedCustomer> erased = erased(references, vacant, former);
         if (given.isEmpty()) {
-            return new MoveInTrial(false, null, List.of(), erased, List.of());
+            return new MoveInTrial(false, null, List.of(), erased, reused, List.of());
         }
         Map<PublicKey, String> existing = new HashMap<>();
         List<String> missing = new ArrayList<>();
@@ -179,7 +186,7 @@ public class MoveInTrialResource {
         PayoutSubmitter.PreparedPayout payout = reader.payout(issuer, account, terms, lines, key, caller.actor());
         try {
             if (payouts.check(payout)) {
-                return new MoveInTrial(true, null, List.of(), erased, List.of());
+                return new MoveInTrial(true, null, List.of(), erased, reused, List.of());
             }
         } catch (TransferRefusedException e) {
             boolean mayBeIssued = USED_UP.contains(e.document().code())
@@ -197,7 +204,7 @@ public class MoveInTrialResource {
                 .mapToObj(index -> issues.get(index).lastDay().toString())
                 .findFirst()
                 .orElse(null);
-        return new MoveInTrial(false, lastDay, frozen(terms.definition().id(), existing), erased, List.of());
+        return new MoveInTrial(false, lastDay, frozen(terms.definition().id(), existing), erased, reused, List.of());
     }
 
     private static List<PaymentBodies.NewTransfer> linesOf(NewMoveIn body) {
@@ -227,8 +234,8 @@ public class MoveInTrialResource {
                 .toList();
     }
 
-    private Set<String> vacantAmong(List<String> references) {
-        return references.stream().filter(customers::isVacant).collect(Collectors.toCollection(LinkedHashSet::new));
+    private static Set<String> those(Collection<String> references, Predicate<String> condition) {
+        return references.stream().filter(condition).collect(Collectors.toCollection(LinkedHashSet::new));
     }
 
     private List<ErasedCustomer> erased(List<String> references, Set<String> vacant, Map<String, PublicKey> former) {

@@ -36,8 +36,11 @@ public interface CustomerDesk {
     /** Whether a wallet with this reference was erased, and no wallet has the reference since. */
     boolean isVacant(String reference);
 
+    /** Whether an erased wallet had this reference, in any width. */
+    boolean wasErased(String reference);
+
     /**
-     * Another spelling of a new reference, which a stored or an erased wallet has, or else another line of an import.
+     * Another spelling of a new reference, which a stored, a lost or an erased wallet has, or else a line of an import.
      *
      * @param inTable the import's references with the same plain spelling
      */
@@ -47,9 +50,9 @@ public interface CustomerDesk {
      * The accounts of the erased customers whom an earlier run of an import has paid, by their references.
      *
      * @param lines the reference in each line of the import's payout
-     * @param vacant those of the references that are {@link #isVacant}
+     * @param erased those of the references that have no stored wallet, and of which {@link #wasErased} is true
      */
-    Map<String, PublicKey> erasedAndPaid(Account issuer, String idempotencyKey, List<String> lines, Set<String> vacant);
+    Map<String, PublicKey> erasedAndPaid(Account issuer, String idempotencyKey, List<String> lines, Set<String> erased);
 
     /** Whether enrollers may serve a wallet. */
     boolean isOpenToEnrollers(WalletId wallet);

@@ -185,7 +185,7 @@ public class WalletResource {
             description = "With `q`, labels that begin with it come first, then such references, then the other"
                     + " matches. `after` is fast on every page, while `offset` reads what it skips."
                     + " An enroller must give only `reference`, and finds only a wallet that is open to enrollers.")
-    @RecoveryNeeds({})
+    @RecoveryNeeds(COMPLETE_HISTORY)
     public WalletViews.WalletPage listWallets(
             @QueryParam("offset")
                     @DefaultValue("0")
@@ -214,8 +214,7 @@ public class WalletResource {
                             minLength = 1)
                     @Nullable
                     String q) {
-        List<String> spellings = anyWidth && given != null ? wallets.spellingsOf(new TypedReference(given)) : List.of();
-        String reference = spellings.size() == 1 ? spellings.getFirst() : given;
+        String reference = anyWidth && given != null ? onlySpelling(new TypedReference(given)) : given;
         if (!caller.has(Role.READER)) {
             if (reference == null || label != null || q != null || after != null || offset > 0) {
                 throw new ProblemException(WalletProblem.ROLE_MISSING, "an enroller may only look up one `reference`");
@@ -236,6 +235,13 @@ public class WalletResource {
                         .map(wallet -> presenter.wallet(wallet, (String) null))
                         .toList(),
                 page.size() < limit ? null : page.getLast().id().value());
+    }
+
+    /** A stored wallet must not stand in for one that a restore has lost. Only that question needs the ledger. */
+    private String onlySpelling(TypedReference reference) {
+        List<String> spellings =
+                wallets.spellingsOf(reference).isEmpty() ? List.of() : customers.spellingsOf(reference, new char[0]);
+        return spellings.size() == 1 ? spellings.getFirst() : reference.typed();
     }
 
     /** It shows what a repeated creation shows, but a mistyped reference creates nobody. */
@@ -305,6 +311,7 @@ public class WalletResource {
     @APIResponse(responseCode = "204", description = "With `force`: no wallet has this id, and none will get it")
     @APIResponse(responseCode = "404", description = "unknown-wallet")
     @APIResponse(responseCode = "409", description = "not-a-customer, while a till's key sells for this wallet")
+    @APIResponse(responseCode = "423", description = "locked")
     @RecoveryNeeds({})
     public Response eraseWalletName(
             @PathParam("id") String id,

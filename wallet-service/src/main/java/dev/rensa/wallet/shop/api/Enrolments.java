@@ -100,14 +100,19 @@ final class Enrolments implements CustomerDesk {
     }
 
     @Override
+    public boolean wasErased(String reference) {
+        return erased.wasErased(reference);
+    }
+
+    @Override
     public Optional<String> otherSpelling(String reference, List<String> inTable) {
         return erased.otherSpelling(reference, inTable);
     }
 
     @Override
     public Map<String, PublicKey> erasedAndPaid(
-            Account issuer, String idempotencyKey, List<String> lines, Set<String> vacant) {
-        return erased.paidBy(issuer, idempotencyKey, lines, vacant);
+            Account issuer, String idempotencyKey, List<String> lines, Set<String> references) {
+        return erased.paidBy(issuer, idempotencyKey, lines, references);
     }
 
     @Override

@@ -109,7 +109,10 @@ public final class Customers {
                         && (hasLostOwner(each) || (passphrase.length > 0 && others.hasLostOwner(each, passphrase))));
         return isKnown.test(reference.typed())
                 ? List.of(reference.typed())
-                : reference.spellings().stream().skip(1).filter(isKnown).toList();
+                : Stream.concat(stored.stream(), reference.spellings().stream().skip(1))
+                        .distinct()
+                        .filter(isKnown)
+                        .toList();
     }
 
     /** Whether the ledger knows a wallet with this reference that the database has lost. Nothing is stored. */
@@ -117,6 +120,12 @@ public final class Customers {
         return Stream.of(Origin.values())
                         .anyMatch(origin -> history.of(keyOf(reference, origin)).isPresent())
                 || others.hasLostOwner(reference, new char[0]);
+    }
+
+    /** The same for a customer whom an administrator or an import has created. It derives far fewer keys. */
+    boolean hasLostImport(String reference) {
+        return generations.mayBeLost()
+                && history.of(keyOf(reference, Origin.ADMINISTRATOR)).isPresent();
     }
 
     /** The account that a reference gets. Nothing is stored. */

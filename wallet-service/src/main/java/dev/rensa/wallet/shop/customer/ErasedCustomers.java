@@ -24,6 +24,7 @@ import dev.rensa.wallet.transfer.writer.PaidRequests;
 import jakarta.inject.Singleton;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -42,12 +43,19 @@ import java.util.stream.Stream;
  *   <li>Otherwise the import is new, and no line may go to an erased account.
  * </ol>
  *
- * Thread-safe.
+ * An erasure leaves a keyed hash of the reference. One of release 0.8 has none, and neither has the repeated erasure of a
+ * lost wallet. Such a wallet is found by deriving the ids that the reference gives. Thread-safe.
  */
 @Singleton
 public final class ErasedCustomers {
 
     private static final int PAGE = 1_000;
+
+    /**
+     * Keys are derived for so many lines whose present wallets a lost payout has not paid, which takes a few seconds. The
+     * ledger has the first lines of a payout, so those with a new owner come before the unpaid ones.
+     */
+    private static final int MAX_NEW_OWNERS = 250;
 
     private final Wallets wallets;
     private final Customers customers;
@@ -77,19 +85,21 @@ public final class ErasedCustomers {
         this.nodes = nodes;
     }
 
-    /**
-     * Whether a wallet with this reference was erased, and nobody has the reference since, also in a lost time. It can
-     * take some milliseconds, because the id of a wallet with recovery words follows from its keys.
-     */
+    /** Whether a wallet with this reference was erased, and nobody has the reference since, also in a lost time. */
     public boolean isVacant(String reference) {
-        return wallets.list(WalletQuery.ofReference(reference)).isEmpty()
-                && wasErased(reference)
-                && !customers.hasLostOwner(reference);
+        return ownerOf(reference).isEmpty() && wasErased(reference) && !customers.hasLostOwner(reference);
+    }
+
+    /** Whether an erased wallet had this reference, in any width. It can take the derivation of some keys. */
+    public boolean wasErased(String reference) {
+        return wallets.hasErased()
+                && (wallets.hasErasedAlike(reference)
+                        || !formerOwners(reference).isEmpty());
     }
 
     /**
-     * Another spelling of a new reference, which a stored or an erased wallet has, or else another line of the table. A
-     * reference that has or had a wallet is not new, so customers with both spellings can be moved in again.
+     * Another spelling of a new reference, which a stored, a lost or an erased wallet has, or else another line of the
+     * table. A reference that has or had a wallet is not new, so customers with both spellings can be moved in again.
      *
      * @param inTable the table's references with the same plain spelling
      */
@@ -104,31 +114,23 @@ public final class ErasedCustomers {
                 .or(() -> erasedSpelling(typed))
                 .or(() ->
                         inTable.stream().filter(each -> !each.equals(reference)).findFirst())
-                .filter(_ -> !wasErased(reference) && !customers.hasLostOwner(reference));
+                .or(() -> Optional.of(typed.inOtherWidth()).filter(customers::hasLostImport))
+                .filter(_ -> formerOwners(reference).isEmpty() && !customers.hasLostOwner(reference));
     }
 
-    /** A wallet with recovery words costs the derivation of keys, so only one spelling is tried for that kind. */
+    /** A wallet with recovery words can cost the derivation of keys, so only one spelling is tried for that kind. */
     private Optional<String> erasedSpelling(TypedReference reference) {
         if (!wallets.hasErased()) {
             return Optional.empty();
         }
         String plain = reference.plain();
-        String otherWidth = plain.equals(reference.typed()) ? reference.wide() : plain;
         Stream<String> cases = Stream.of(plain.toUpperCase(Locale.ROOT), plain.toLowerCase(Locale.ROOT));
         return Stream.concat(reference.spellings().stream(), cases)
                 .distinct()
                 .filter(each -> !each.equals(reference.typed()))
-                .filter(each -> each.equals(otherWidth) ? wasErased(each) : wasErasedCustomer(each))
+                .filter(each ->
+                        !(each.equals(reference.inOtherWidth()) ? formerOwners(each) : knownOwners(each)).isEmpty())
                 .findFirst();
-    }
-
-    private boolean wasErased(String reference) {
-        return wasErasedCustomer(reference) || !others.erasedAccounts(reference).isEmpty();
-    }
-
-    private boolean wasErasedCustomer(String reference) {
-        return Stream.of(Customers.Origin.values())
-                .anyMatch(origin -> wallets.isErased(wallets.idOf(path(origin, 0, reference))));
     }
 
     /**
@@ -137,34 +139,32 @@ public final class ErasedCustomers {
      *
      * @param key the idempotency key of the import's payout
      * @param lines the reference in each line of that payout
-     * @param vacant those of the references that are {@link #isVacant}
+     * @param erased those of the references that have no stored wallet, and of which {@link #wasErased} is true
      */
-    public Map<String, PublicKey> paidBy(Account issuer, String key, List<String> lines, Set<String> vacant) {
+    public Map<String, PublicKey> paidBy(Account issuer, String key, List<String> lines, Set<String> erased) {
+        if (!wallets.hasErased()) {
+            return Map.of();
+        }
         BlockHash network = nodes.requireNetwork().hash();
         Optional<Payout> stored = payouts.findByIdempotencyKey(network, issuer.wallet(), key);
         if (stored.isPresent()) {
             return among(recipients(stored.get()), lines);
         }
-        List<String> erased = lines.stream()
-                .distinct()
-                .filter(reference ->
-                        vacant.contains(reference) || !formerAccounts(reference).isEmpty())
-                .toList();
-        boolean isLost = !erased.isEmpty()
-                && paid.hasMarked(
-                        network, issuer, PayoutSubmitter.firstMarks(issuer.wallet(), key), accounts.get(issuer.key()));
-        return isLost ? amongLost(lostRecipients(network, issuer), erased, vacant) : Map.of();
+        boolean isLost = paid.hasMarked(
+                network, issuer, PayoutSubmitter.firstMarks(issuer.wallet(), key), accounts.get(issuer.key()));
+        return isLost ? amongLost(lostRecipients(network, issuer), lines, erased) : Map.of();
     }
 
-    /** Another table may have these positions too. The comparison of the whole payout then refuses it. */
+    /**
+     * Only its position identifies a wallet whose erasure has left no hash. Another table may have these positions too.
+     * The comparison of the whole payout then refuses it.
+     */
     private Map<String, PublicKey> among(List<PublicKey> recipients, List<String> lines) {
         Map<String, PublicKey> erased = new HashMap<>();
         for (int line = 0; line < Math.min(recipients.size(), lines.size()); line++) {
             PublicKey recipient = recipients.get(line);
             String reference = lines.get(line);
-            if (formerAccounts(reference).contains(recipient)
-                    || (wallets.isErased(recipient)
-                            && others.erasedAccounts(reference).contains(recipient))) {
+            if (wallets.isErasedWithoutHash(recipient) || knownOwners(reference).contains(recipient)) {
                 erased.put(reference, recipient);
             }
         }
@@ -172,18 +172,31 @@ public final class ErasedCustomers {
     }
 
     /** The ledger may have only a part of the payout. A line of the rest keeps the last owner's account. */
-    private Map<String, PublicKey> amongLost(Set<PublicKey> recipients, List<String> references, Set<String> vacant) {
-        Map<String, PublicKey> erased = new HashMap<>();
-        for (String reference : references) {
-            List<PublicKey> former = new ArrayList<>(others.erasedAccounts(reference));
-            former.addAll(formerAccounts(reference));
+    private Map<String, PublicKey> amongLost(Set<PublicKey> recipients, List<String> lines, Set<String> erased) {
+        Set<String> doubtful = new HashSet<>(erased);
+        lines.stream()
+                .distinct()
+                .filter(reference -> ownerOf(reference)
+                        .filter(owner -> !recipients.contains(owner))
+                        .isPresent())
+                .limit(MAX_NEW_OWNERS)
+                .forEach(doubtful::add);
+        Map<String, PublicKey> found = new HashMap<>();
+        for (String reference : Set.copyOf(lines)) {
+            List<PublicKey> former = doubtful.contains(reference) ? formerOwners(reference) : knownOwners(reference);
             former.stream()
                     .filter(recipients::contains)
                     .findFirst()
-                    .or(() -> Optional.of(former.getLast()).filter(_ -> vacant.contains(reference)))
-                    .ifPresent(account -> erased.put(reference, account));
+                    .or(() -> former.reversed().stream().findFirst().filter(_ -> isVacant(reference)))
+                    .ifPresent(account -> found.put(reference, account));
         }
-        return erased;
+        return found;
+    }
+
+    private Optional<PublicKey> ownerOf(String reference) {
+        return wallets.list(WalletQuery.ofReference(reference)).stream()
+                .map(wallet -> wallet.accounts().getFirst().key())
+                .findFirst();
     }
 
     private Set<PublicKey> lostRecipients(BlockHash network, Account issuer) {
@@ -213,9 +226,15 @@ public final class ErasedCustomers {
         return recipients;
     }
 
-    /** The oldest first for each origin. Only an erased wallet costs the derivation of a key. */
-    private List<PublicKey> formerAccounts(String reference) {
-        List<PublicKey> former = new ArrayList<>();
+    /** The accounts of all erased wallets that had exactly this reference. It can take the derivation of some keys. */
+    private List<PublicKey> formerOwners(String reference) {
+        return Stream.concat(others.erasedAccounts(reference).stream(), knownOwners(reference).stream())
+                .toList();
+    }
+
+    /** Those that a hash or a customer's id shows. Only an erased customer costs the derivation of a key. */
+    private List<PublicKey> knownOwners(String reference) {
+        List<PublicKey> former = new ArrayList<>(wallets.erasedAccounts(reference));
         WalletName name = new WalletName(reference, reference);
         for (Customers.Origin origin : Customers.Origin.values()) {
             for (int number = 0; wallets.isErased(wallets.idOf(path(origin, number, reference))); number++) {

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.rensa.protocol.asset.Day;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.protocol.mnemonic.Mnemonic;
 import dev.rensa.protocol.transaction.AssetOperation;
 import dev.rensa.protocol.transaction.AssetOperation.Issue;
 import dev.rensa.protocol.transaction.AssetOperation.Redeem;
@@ -21,6 +22,7 @@ import dev.rensa.wallet.fixture.TestClock;
 import dev.rensa.wallet.fixture.TestDatabase;
 import dev.rensa.wallet.fixture.WalletBench;
 import dev.rensa.wallet.key.MasterSecret;
+import dev.rensa.wallet.key.TypedReference;
 import dev.rensa.wallet.key.Vault;
 import dev.rensa.wallet.key.Wallet;
 import dev.rensa.wallet.key.WalletExistsException;
@@ -34,6 +36,7 @@ import dev.rensa.wallet.shop.customer.ErasedCustomers;
 import dev.rensa.wallet.shop.store.JdbcCardStore;
 import dev.rensa.wallet.store.JdbcForgottenStore;
 import dev.rensa.wallet.store.JdbcPayoutStore;
+import dev.rensa.wallet.store.WalletDatabase;
 import dev.rensa.wallet.transfer.Payout;
 import dev.rensa.wallet.transfer.TransferRefusedException;
 import dev.rensa.wallet.transfer.TransferState;
@@ -44,6 +47,7 @@ import dev.rensa.wallet.transfer.writer.PaidRequests;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -321,6 +325,126 @@ class RestoreStoryTest {
     }
 
     @Test
+    void shouldKnowAnErasedWalletWhoseKeysDoNotFollowFromItsReference() {
+        Wallet imported = importWords("1");
+        Wallet guarded = cafe.shop
+                .wallet
+                .newWallets()
+                .create(new WalletName("Ren", "2"), 12, PASSPHRASE.toCharArray(), "key:admin")
+                .wallet();
+        snapshot = cafe.database.copyTo(directory.resolve("before-the-import"));
+        moveIn(List.of(issueTo(imported), issueTo(guarded)));
+        Map<String, PublicKey> former = Map.of("1", keyOf(imported), "2", keyOf(guarded));
+
+        erase(imported, guarded);
+        assertThat(erasedCustomers().isVacant("1")).isTrue();
+        assertThat(erasedCustomers().isVacant("2")).isTrue();
+        assertThat(paidBy("move-in", List.of("1", "2"))).isEqualTo(former);
+
+        restore();
+        erase(imported, guarded);
+        enrol("2", Origin.ADMINISTRATOR);
+        assertThat(paidBy("move-in", List.of("1", "2"))).isEqualTo(former);
+    }
+
+    @Test
+    void shouldFindAWalletThatAnEarlierReleaseHasErasedByItsLineInTheStoredPayout() {
+        Wallet imported = importWords("1");
+        moveIn(List.of(issueTo(imported)));
+        WalletDatabase database = cafe.shop.wallet.database();
+        database.update(
+                "UPDATE wallet SET reference = NULL WHERE id = ?", imported.id().value());
+        database.update(
+                "INSERT INTO erased_wallet (id) VALUES (?)", imported.id().value());
+
+        assertThat(paidBy("move-in", List.of("1"))).isEqualTo(Map.of("1", keyOf(imported)));
+    }
+
+    @Test
+    void shouldImportTheWordsOfALostAndErasedWalletWithoutItsName() {
+        Wallet imported = importWords("1");
+        moveIn(List.of(issueTo(imported)));
+        restore();
+        erase(imported);
+
+        Wallet returned = importWords("1");
+
+        assertThat(returned.label()).startsWith("erased-");
+        assertThat(cafe.shop.wallet.wallets().list(WalletQuery.ofReference("1")))
+                .isEmpty();
+        assertThat(paidBy("move-in", List.of("1"))).isEqualTo(Map.of("1", keyOf(imported)));
+    }
+
+    @Test
+    void shouldFindTheErasedWalletOfALostPayoutAlthoughItsReferenceHasANewOwner() {
+        Wallet first = cafe.shop.wallet.createWallet("Aiko", "1");
+        Wallet second = cafe.shop.wallet.createWallet("Ren", "2");
+        moveIn(List.of(issueTo(first), issueTo(second)));
+        erase(first, second);
+        cafe.shop.carryOut(cafe.issuer, issueTo(enrol("1", Origin.ENROLLER).wallet()));
+        restore();
+        erase(first, second);
+        importWords("2");
+
+        assertThat(paidBy("move-in", List.of("1", "2"))).isEqualTo(Map.of("1", keyOf(first), "2", keyOf(second)));
+    }
+
+    @Test
+    void shouldFindAReferenceThatMixesWidths() {
+        List.of("A３００１", "A3002", "A３０", "A３００１0", "1２ー𠮷", "7―Ｂ", "7-b")
+                .forEach(reference -> enrol(reference, Origin.ADMINISTRATOR));
+        erase(enrol("B４0０1", Origin.ADMINISTRATOR).wallet());
+
+        assertThat(spellingsOf("A3001")).containsExactly("A３００１");
+        assertThat(spellingsOf("Ａ３００１")).containsExactly("A３００１");
+        assertThat(spellingsOf("12ー𠮷")).containsExactly("1２ー𠮷");
+        assertThat(spellingsOf("７ーB")).containsExactly("7―Ｂ");
+        assertThat(spellingsOf("A300")).isEmpty();
+        assertThat(erasedCustomers().otherSpelling("A3001", List.of())).contains("A３００１");
+        assertThat(erasedCustomers().isVacant("B4001")).isTrue();
+    }
+
+    @Test
+    void shouldKeepALostCustomerApartFromTheOtherWidth() {
+        enrol("3001", Origin.ADMINISTRATOR);
+        snapshot = cafe.database.copyTo(directory.resolve("with-one-spelling"));
+        moveIn(List.of(
+                issueTo(enrol("３００１", Origin.ADMINISTRATOR).wallet()),
+                issueTo(enrol("3002", Origin.ADMINISTRATOR).wallet())));
+        restore();
+
+        assertThat(spellingsOf("３００１")).containsExactly("３００１");
+        assertThat(erasedCustomers().otherSpelling("３００２", List.of())).contains("3002");
+        assertThat(erasedCustomers().otherSpelling("3002", List.of())).isEmpty();
+    }
+
+    private List<String> spellingsOf(String typed) {
+        return cafe.shop.customers.spellingsOf(new TypedReference(typed), new char[0]);
+    }
+
+    /** The keys of these words follow from no reference, like those of an ordinary wallet of release 0.8. */
+    private Wallet importWords(String reference) {
+        try (Mnemonic words = Mnemonic.ofEntropy(HexFormat.of().parseHex("5a".repeat(16)))) {
+            return cafe.shop
+                    .wallet
+                    .wallets()
+                    .importMnemonic(new WalletName("Mio", reference), words, new char[0], (_, write) -> write.run());
+        }
+    }
+
+    private void erase(Wallet... leaving) {
+        Stream.of(leaving).forEach(each -> cafe.shop.wallet.wallets().eraseName(each.id()));
+    }
+
+    private AssetOperation issueTo(Wallet wallet) {
+        return new Issue(cafe.points.id(), keyOf(wallet), Day.NEVER, 70, "");
+    }
+
+    private static PublicKey keyOf(Wallet wallet) {
+        return wallet.accounts().getFirst().key();
+    }
+
+    @Test
     void shouldNotGuessDuringARecoveryWhetherAMoveInIsNew() {
         cafe.shop
                 .wallet
@@ -338,7 +462,10 @@ class RestoreStoryTest {
     private Map<String, PublicKey> paidBy(String key, List<String> lines) {
         ErasedCustomers erased = erasedCustomers();
         return erased.paidBy(
-                cafe.issuer, key, lines, lines.stream().filter(erased::isVacant).collect(Collectors.toSet()));
+                cafe.issuer,
+                key,
+                lines,
+                lines.stream().filter(erased::wasErased).collect(Collectors.toSet()));
     }
 
     private ErasedCustomers erasedCustomers() {

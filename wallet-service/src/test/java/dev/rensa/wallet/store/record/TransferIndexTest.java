@@ -109,7 +109,7 @@ class TransferIndexTest {
                     "{\"recipient\":\"" + new Address("rns", recipient) + "\"}");
         }
 
-        wallets.eraseName(new WalletId(wallet), "erased");
+        wallets.eraseName(new WalletId(wallet), "erased", null);
 
         assertThat(database.query("SELECT id FROM approval WHERE reference IS NOT NULL", row -> row.getString(1)))
                 .isEqualTo(wallet.equals("payee") ? List.of("to-other") : List.of());
