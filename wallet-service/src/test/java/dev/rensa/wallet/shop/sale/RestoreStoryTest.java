@@ -412,6 +412,7 @@ class RestoreStoryTest {
                 issueTo(enrol("３００１", Origin.ADMINISTRATOR).wallet()),
                 issueTo(enrol("3002", Origin.ADMINISTRATOR).wallet())));
         restore();
+        cafe.shop.wallet.engine().review().noteLostWallet();
 
         assertThat(spellingsOf("３００１")).containsExactly("３００１");
         assertThat(erasedCustomers().otherSpelling("３００２", List.of())).contains("3002");

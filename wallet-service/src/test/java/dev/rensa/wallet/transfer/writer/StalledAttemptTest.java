@@ -15,6 +15,7 @@ import dev.rensa.wallet.transfer.Attempt;
 import dev.rensa.wallet.transfer.Order;
 import dev.rensa.wallet.transfer.RefusalStore;
 import dev.rensa.wallet.transfer.RequestTakenException;
+import dev.rensa.wallet.transfer.TransferRefusedException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -89,8 +90,12 @@ class StalledAttemptTest {
     void shouldEndEvenTheLaterAttemptsOfAClosedRequest() {
         assertThat(refusals.close(attempt("k", Duration.ZERO, false).request())).isTrue();
 
-        assertThatThrownBy(() -> pay(attempt("k", Duration.ZERO, false), "k"))
-                .hasCauseInstanceOf(RequestTakenException.class);
+        Attempt late = attempt("k", Duration.ZERO, false);
+        assertThatThrownBy(() -> pay(late, "k")).hasCauseInstanceOf(TransferRefusedException.class);
+        var database = bench.database();
+        assertThatThrownBy(() -> database.write(sql -> JdbcRefusalStore.requireUnrefused(sql, database, List.of(late))))
+                .as("a key that is closed after the writer's check")
+                .isInstanceOf(RequestTakenException.class);
         pay(attempt("other", Duration.ZERO, false), "other");
         assertThat(bench.transfers(payer.wallet())).hasSize(1);
     }
