@@ -25,8 +25,9 @@ export function updateChain(update) {
   update();
   const moved = Math.abs(column() - before);
   if (moved > mostGlidedColumns) {
-    for (const animation of document.querySelector(".chain")?.getAnimations({ subtree: true }) ?? []) {
-      animation.finish();
+    // The newest payments are all replaced too, and their whole list would flash.
+    for (const part of document.querySelectorAll(".chain, #latest")) {
+      part.getAnimations({ subtree: true }).forEach((animation) => animation.finish());
     }
   }
   return moved >= drawnColumns ? readingMillis : 0;

@@ -5,6 +5,8 @@ import { calm } from "./theme.js";
 /* global d3 */
 const travelMillis = 650;
 const mostTravellers = 150;
+/** As long as a ring lasts. More rings around one node would merge, and cover its name. */
+const blockGapMillis = 1100;
 const rememberedTransactions = 500;
 const size = { width: 360, height: 250 };
 /** With more nodes, links have no handles, and names appear only under the pointer. */
@@ -50,6 +52,7 @@ export class NodeMap {
     this.travellers = this.svg.append("g").attr("aria-hidden", "true");
     this.spots = this.svg.append("g");
     this.seen = new Map();
+    this.blockMillis = new Map();
   }
 
   /** Draws the map and keeps it current. */
@@ -149,9 +152,10 @@ export class NodeMap {
   /** A node has a block now: it came along a link, or was found there. */
   blockArrived({ node, from }) {
     const spot = this.byId.get(node);
-    if (!spot) {
+    if (!spot || Date.now() - (this.blockMillis.get(node) ?? 0) < blockGapMillis) {
       return;
     }
+    this.blockMillis.set(node, Date.now());
     const source = this.byId.get(from);
     this.travel(source, spot, "block", 6, () => this.pulse(spot, "block", this.radius));
   }

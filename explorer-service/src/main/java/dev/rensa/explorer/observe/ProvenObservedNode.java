@@ -57,7 +57,7 @@ public final class ProvenObservedNode extends ProvenReads implements ObservedNod
     public boolean confirms(BlockConnected event) {
         try {
             String prefix = rules().addressPrefix();
-            return header(event.height(), BlockHash.fromHex(String.valueOf(event.hash())))
+            return headerInOrder(event.height(), BlockHash.fromHex(String.valueOf(event.hash())))
                     .filter(proven -> proven.work().toString().equals(event.work()))
                     .map(ProvenHeader::header)
                     .filter(header -> header.parent().toHex().equals(event.parent())

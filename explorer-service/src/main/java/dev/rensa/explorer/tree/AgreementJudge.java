@@ -75,12 +75,17 @@ final class AgreementJudge {
         if (report == null) {
             return false;
         }
+        boolean lacksLittle = best.timestampMillis() - report.head().timestampMillis() < PASSING_MILLIS
+                && tree.block(best.hash())
+                        .map(block -> wasJustSeen(block, node))
+                        .orElse(true);
         return report.head().hash().equals(best.hash())
-                || (StatusView.QUORUM.equals(report.status().consensus())
-                        && best.timestampMillis() - report.head().timestampMillis() < PASSING_MILLIS
-                        && tree.block(best.hash())
-                                .map(block -> wasJustSeen(block, node))
-                                .orElse(true));
+                || (StatusView.QUORUM.equals(report.status().consensus()) && (lacksLittle || hadNewTip(report)));
+    }
+
+    /** Whether its tip was new when it answered. A busy explorer's report of it can be seconds older than the others. */
+    private static boolean hadNewTip(Report report) {
+        return Math.abs(report.status().timeMillis() - report.head().timestampMillis()) < PASSING_MILLIS;
     }
 
     private static boolean wasJustSeen(TreeBlock block, NodeView node) {

@@ -83,7 +83,7 @@ public class NetworkPages {
                     pictures.map(),
                     indexed ? statistics.over(RECENT_BLOCKS) : null,
                     finality.usualLatencyMillis().orElse(null),
-                    pictures.newest(List.of()),
+                    pictures.newest(agreement, List.of()),
                     traffic.info(),
                     indexed ? chain.latestTransactions(LATEST) : List.of(),
                     reader.ages());
@@ -97,7 +97,7 @@ public class NetworkPages {
             AgreementInfo agreement = calm(network.agreement());
             return Pages.tree(
                     agreement,
-                    pictures.newest(List.of()),
+                    pictures.newest(agreement, List.of()),
                     reorganisations.page(after, REORGANISATIONS_PAGE),
                     reader.ages());
         });

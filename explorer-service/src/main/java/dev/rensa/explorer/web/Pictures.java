@@ -3,6 +3,7 @@ package dev.rensa.explorer.web;
 import dev.rensa.explorer.api.query.ChainReader;
 import dev.rensa.explorer.api.query.NetworkReader;
 import dev.rensa.explorer.api.query.PeerReader;
+import dev.rensa.explorer.api.view.AgreementInfo;
 import dev.rensa.explorer.api.view.TransactionTrace;
 import dev.rensa.explorer.api.view.TreeInfo;
 import dev.rensa.explorer.link.LinkRegistry;
@@ -44,10 +45,16 @@ class Pictures {
     }
 
     ChainPicture newest(List<ChainPicture.Coin> coins) {
-        TreeInfo tree = network.agreement().depth() > TreeDrawing.UNFOLDED_DEPTH
-                ? network.tree()
-                : network.tree(TreeDrawing.COLUMNS);
-        return picture(tree, Long.MAX_VALUE, coins);
+        return newest(NetworkPages.calm(network.agreement()), coins);
+    }
+
+    /** The picture that fits a headline. */
+    ChainPicture newest(AgreementInfo agreement, List<ChainPicture.Coin> coins) {
+        TreeInfo few = network.tree(TreeDrawing.COLUMNS);
+        boolean suffices = agreement.depth() == 0
+                && few.blocks().size() >= TreeDrawing.COLUMNS
+                && few.blocks().getFirst().canonical();
+        return picture(suffices ? few : network.tree(), agreement, Long.MAX_VALUE, coins);
     }
 
     /** The chain around a payment; empty if it neither waits nor is in a recent block. */
@@ -60,10 +67,10 @@ class Pictures {
         return tree.blocks().stream()
                 .filter(block -> coin.blocks().contains(block.hash()))
                 .findFirst()
-                .map(own -> picture(tree, own.height() + BLOCKS_AFTER_PAYMENT, List.of(coin)));
+                .map(own -> picture(tree, network.agreement(), own.height() + BLOCKS_AFTER_PAYMENT, List.of(coin)));
     }
 
-    private ChainPicture picture(TreeInfo tree, long maxHeight, List<ChainPicture.Coin> coins) {
+    private ChainPicture picture(TreeInfo tree, AgreementInfo agreement, long maxHeight, List<ChainPicture.Coin> coins) {
         List<String> miners = network.nodes().stream()
                 .flatMap(node -> Stream.ofNullable(node.report()))
                 .map(report -> report.mining().miner())
@@ -71,7 +78,7 @@ class Pictures {
                 .toList();
         int bytes = chain.genesis().map(Genesis::maxBlockBytes).orElse(Block.MAX_TRANSACTION_BYTES);
         return new ChainPicture(
-                TreeDrawing.of(tree, network.agreement(), maxHeight),
+                TreeDrawing.of(tree, agreement, maxHeight),
                 miners,
                 Math.max(1, bytes / CoinTransaction.MIN_BYTES),
                 coins);

@@ -29,7 +29,7 @@ public record TreeDrawing(
     static final int COLUMNS = 12;
 
     /** A deeper disagreement is folded, so that the fork and all tips stay on the screen. */
-    static final int UNFOLDED_DEPTH = 4;
+    private static final int UNFOLDED_DEPTH = 4;
 
     /** Maximum number of rows. Further branches are left out; the API has them all. */
     static final int ROWS = 6;
@@ -74,12 +74,13 @@ public record TreeDrawing(
         if (known.blocks().isEmpty()) {
             return new TreeDrawing(List.of(), List.of(), null, 0, 0, 0);
         }
-        Map<String, String> branches = branches(known.blocks(), agreement);
+        TreeBlockInfo tip = tipOf(known.blocks(), agreement);
+        Map<String, String> branches = branches(known.blocks(), tip, agreement);
         long highestTip = highestOf(known, branches);
         // A busy network's blocks arrive before the nodes' tips. Those above every tip are new, and not abandoned.
         TreeInfo tree = new TreeInfo(
                 known.lowestHeight(),
-                known.best(),
+                tip.hash(),
                 known.blocks().stream()
                         .dropWhile(block -> block.height() > highestTip)
                         .toList());
@@ -92,7 +93,7 @@ public record TreeDrawing(
                 .filter(block -> heights.contains(block.height()))
                 .toList();
         Map<String, Integer> rows = rows(spanned, branches);
-        int[] tops = rowTops(shown, rows);
+        int[] tops = rowTops(shown, rows, agreement);
         Map<String, Box> boxes = new LinkedHashMap<>();
         for (TreeBlockInfo block : shown) {
             Integer row = rows.get(block.hash());
@@ -116,6 +117,36 @@ public record TreeDrawing(
                 tops[tops.length - 1] - 2 * MARGIN);
     }
 
+    /**
+     * The newest block to draw of the best chain. While the explorer still fetches the blocks below the best tip, it is
+     * the one below that gap, because the unconnected rest of the chain would look abandoned.
+     */
+    private static TreeBlockInfo tipOf(List<TreeBlockInfo> blocks, AgreementInfo agreement) {
+        // No block is canonical while no node answers. The highest one is then the last known tip.
+        TreeBlockInfo best =
+                blocks.stream().filter(TreeBlockInfo::canonical).findFirst().orElse(blocks.getFirst());
+        if (agreement.branches().size() > 1) {
+            return best;
+        }
+        TreeBlockInfo tip = best;
+        long lowest = best.height();
+        for (TreeBlockInfo block : blocks) {
+            if (tip.height() - lowest + 1 >= COLUMNS) {
+                return tip;
+            }
+            if (block.height() < lowest - 1) {
+                tip = block;
+            }
+            lowest = Math.min(lowest, block.height());
+        }
+        return tip;
+    }
+
+    /** Whether the drawing leaves out blocks between a fork or a lagging node and the newest ones. */
+    private static boolean folds(AgreementInfo agreement) {
+        return agreement.depth() > UNFOLDED_DEPTH && !agreement.state().equals("one");
+    }
+
     private static long highestOf(TreeInfo tree, Map<String, String> branches) {
         return tree.blocks().stream()
                 .filter(block -> branches.containsKey(block.hash()))
@@ -127,7 +158,7 @@ public record TreeDrawing(
     /** The heights that have a column, highest first. */
     private static List<Long> heights(TreeInfo tree, AgreementInfo agreement, long highest) {
         AgreementInfo.CommonBlock common = agreement.lastCommon();
-        boolean folded = agreement.depth() > UNFOLDED_DEPTH
+        boolean folded = folds(agreement)
                 && highest == tree.blocks().getFirst().height();
         long afterFork = common == null ? 0 : common.height() + 1;
         return tree.blocks().stream()
@@ -143,13 +174,10 @@ public record TreeDrawing(
     }
 
     /** Maps each block on a node's chain to the best branch that contains it. */
-    private static Map<String, String> branches(List<TreeBlockInfo> blocks, AgreementInfo agreement) {
+    private static Map<String, String> branches(List<TreeBlockInfo> blocks, TreeBlockInfo best, AgreementInfo agreement) {
         Map<String, TreeBlockInfo> byHash = new HashMap<>();
         blocks.forEach(block -> byHash.put(block.hash(), block));
         Map<String, String> branches = new HashMap<>();
-        // No block is canonical while no node answers. The highest one is then the last known tip.
-        TreeBlockInfo best =
-                blocks.stream().filter(TreeBlockInfo::canonical).findFirst().orElse(blocks.getFirst());
         for (int i = 0; i < Math.max(1, agreement.branches().size()); i++) {
             TreeBlockInfo block =
                     i == 0 ? best : byHash.get(agreement.branches().get(i).tip());
@@ -199,9 +227,11 @@ public record TreeDrawing(
     }
 
     /** Upper edge of each row, and after them the lower edge of the last: a row is as high as its labels need. */
-    private static int[] rowTops(List<TreeBlockInfo> shown, Map<String, Integer> rows) {
+    private static int[] rowTops(List<TreeBlockInfo> shown, Map<String, Integer> rows, AgreementInfo agreement) {
         int count = rows.values().stream().mapToInt(Integer::intValue).max().orElse(0) + 1;
         int[] labels = new int[count];
+        // On a fast network the flags spread over several blocks and gather again. The row must not jump with them.
+        labels[0] = count == 1 ? Math.min(MAX_FLAGS, Branches.nodeCount(agreement)) : 0;
         for (TreeBlockInfo block : shown) {
             Integer row = rows.get(block.hash());
             if (row != null) {

@@ -70,6 +70,20 @@ class DrawingsTest {
     }
 
     @Test
+    void shouldDrawTheChainBelowAGapThatIsStillBeingFetched() {
+        List<TreeBlockInfo> blocks = new ArrayList<>(List.of(block("a40", "a39", 40, true)));
+        for (int height = 30; height > 0; height--) {
+            blocks.add(block("a" + height, "a" + (height - 1), height, false));
+        }
+        AgreementInfo agreed = new AgreementInfo("one", 0, null, 25, List.of(branch("a40", "node-1")));
+
+        TreeDrawing drawing = TreeDrawing.of(new TreeInfo(0, "a40", blocks), agreed, Long.MAX_VALUE);
+
+        assertThat(drawing.boxes()).hasSize(TreeDrawing.COLUMNS).noneMatch(TreeDrawing.Box::abandoned);
+        assertThat(drawing.nextX()).isNotNull();
+    }
+
+    @Test
     void shouldSetStampsByTheLogarithmOfTheirTime() {
         PassportDrawing drawing = Objects.requireNonNull(PassportDrawing.of(new PassportInfo(
                 "id",

@@ -94,6 +94,25 @@ final class NodeChain {
         return accept(find(height, expected), height);
     }
 
+    /**
+     * Proves an unknown header below the tip together with its successors, by one certificate. A reader of single
+     * headers would otherwise need a certificate for each, and never catch up with a fast network.
+     */
+    void proveOnward(long height, BlockHash expected) {
+        long last = Math.min(tip.height(), height + HeaderProof.PAGE / 2);
+        if (!ledger.isQuorum() || last <= height || ledger.find(expected).isPresent()) {
+            return;
+        }
+        List<BlockHeader> first = proofs.request(() -> node.headers(height, 1)).stream()
+                .limit(1)
+                .filter(header -> header.height() == height)
+                .toList();
+        if (!first.isEmpty()) {
+            var _ = proof.prove(
+                    first, proofs.request(() -> node.certificates(last)).stream().findFirst());
+        }
+    }
+
     private ProvenHeader accept(Optional<ProvenHeader> found, long height) {
         ProvenHeader proven =
                 found.orElseThrow(() -> new NodeUnavailableException("a node gives no proof of block " + height));

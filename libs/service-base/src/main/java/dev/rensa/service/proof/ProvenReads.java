@@ -144,6 +144,15 @@ public class ProvenReads extends UnprovenReads {
                 .filter(proven -> proven.hash().equals(hash)));
     }
 
+    /** The same for a caller that asks for the following headers next. */
+    protected final Optional<ProvenHeader> headerInOrder(long height, BlockHash hash) {
+        read(chain -> {
+            chain.proveOnward(height, hash);
+            return chain;
+        });
+        return header(height, hash);
+    }
+
     /**
      * Consecutive canonical blocks from a height on.
      *
