@@ -47,6 +47,10 @@ public final class AssetLookups {
                 ASSETS + "WHERE symbol LIKE ? ORDER BY symbol LIMIT ?", AssetLookups::read, prefix + "%", limit);
     }
 
+    public boolean areMoreThan(int count) {
+        return database.number("SELECT COUNT(*) FROM (SELECT 1 FROM asset LIMIT ?) AS some_assets", count + 1) > count;
+    }
+
     /** Assets whose ids begin with 1 to 64 hexadecimal digits in lower case. */
     public List<IndexedAsset> byIdPrefix(String hexPrefix, int limit) {
         return database.query(

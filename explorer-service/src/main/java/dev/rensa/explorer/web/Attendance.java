@@ -12,8 +12,9 @@ import java.util.List;
  * from this whether payments go on.
  *
  * @param quorum how many must agree
+ * @param doubtful how many others do not answer the explorer, although nodes still reported a link to them
  */
-public record Attendance(int total, int quorum, List<NodeRef> missing) {
+public record Attendance(int total, int quorum, List<NodeRef> missing, int doubtful) {
 
     /** @param silent the nodes that do not answer the explorer */
     static Attendance of(ValidatorsInfo validators, List<NodeInfo> silent) {
@@ -23,15 +24,20 @@ public record Attendance(int total, int quorum, List<NodeRef> missing) {
                 validators.validators().stream()
                         .filter(validator -> isMissing(validator, silent))
                         .map(ValidatorInfo::node)
-                        .toList());
+                        .toList(),
+                (int) validators.validators().stream()
+                        .filter(validator -> isSilent(validator, silent) && !isMissing(validator, silent))
+                        .count());
     }
 
     /** A stopped validator's last votes still count as a sign of life, so its own silence weighs more. */
     private static boolean isMissing(ValidatorInfo validator, List<NodeInfo> silent) {
         return validator.presence().equals(ValidatorView.ABSENT)
-                || (validator.connectedNodes() == 0
-                        && silent.stream()
-                                .anyMatch(node -> validator.node().nodeKey().equals(node.nodeKey())));
+                || (validator.connectedNodes() == 0 && isSilent(validator, silent));
+    }
+
+    private static boolean isSilent(ValidatorInfo validator, List<NodeInfo> silent) {
+        return silent.stream().anyMatch(node -> validator.node().nodeKey().equals(node.nodeKey()));
     }
 
     public int present() {
@@ -40,7 +46,12 @@ public record Attendance(int total, int quorum, List<NodeRef> missing) {
 
     /** How many more may go offline while blocks still become final. */
     public int spare() {
-        return Math.max(0, present() - quorum);
+        return Math.max(0, present() - doubtful - quorum);
+    }
+
+    /** Whether payments go on only if a doubtful validator still works. */
+    public boolean inDoubt() {
+        return !lacksQuorum() && present() - doubtful < quorum;
     }
 
     public boolean lacksQuorum() {

@@ -140,7 +140,7 @@ public class ChainPages {
         Reader reader = Reader.of(request);
         try {
             SearchInfo found = find(query, after);
-            if (found.results().size() == 1 && !found.onlySimilar() && after == null) {
+            if (found.results().size() == 1 && !found.onlySimilar() && !found.incomplete() && after == null) {
                 return PageRenderer.lead(found.results().getFirst().path()).build();
             }
             List<TransactionInfo> transactions = search.transactionsIn(found);

@@ -91,6 +91,8 @@ class PaymentsBrowserTest extends BrowserStories {
         page.navigate("/mempool");
         assertThat(page.locator("#stalled")).isVisible();
         assertThat(page.locator("#mempool .chip")).hasText("pending");
+        assertThat(page.locator("#mempool")).not().containsText("mon /");
+        assertThat(page.locator("[data-key=next] td").last()).hasText("0.00000061 RNS");
     }
 
     @Test
@@ -104,6 +106,11 @@ class PaymentsBrowserTest extends BrowserStories {
         assertThat(page.locator("#attendance"))
                 .hasText("Payments go on. Validators online: 3 of 4. Needed: 3. Missing: node-4");
         assertThat(page.locator(".figures")).containsText("May still go offline0");
+
+        // The other nodes still report their links to this one.
+        ask(1, "/test/stop");
+        assertThat(page.locator("#attendance")).hasText("Payments may have stopped. Missing: node-4");
+        ask(1, "/test/start");
 
         ask(2, "/test/stop");
         everyNode("/test/lose?node=3");

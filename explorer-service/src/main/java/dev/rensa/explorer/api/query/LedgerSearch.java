@@ -81,6 +81,16 @@ class LedgerSearch {
                 .toList();
     }
 
+    /** Whether {@link #byMemo} has left memos unread that could be this order number with marks. */
+    boolean hasUnreadMemos(String order, long before) {
+        return queries.operationMemos(order + " ", before, MAX_MARKED + 1).size() > MAX_MARKED;
+    }
+
+    /** Whether {@link #byName} has left assets unread. */
+    boolean hasUnreadNames(SearchTerm term) {
+        return term.head().length() >= MIN_PREFIX && assets.areMoreThan(MAX_NAMES);
+    }
+
     /** Reads transactions only until the page is full, and none whose memo merely begins with the order number. */
     private List<Placed> marked(String order, long before, int limit) {
         return queries.operationMemos(order + " ", before, MAX_MARKED).stream()

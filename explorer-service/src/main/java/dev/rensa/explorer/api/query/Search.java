@@ -127,12 +127,22 @@ public class Search {
                 shown,
                 exact.isEmpty() && !matches.isEmpty(),
                 matches.size() > MAX_RESULTS,
+                ledger.hasUnreadMemos(query, AccountReader.place(after))
+                        || (after == null && mayMeanAName(term, exact) && ledger.hasUnreadNames(term)),
                 byMemo.stream()
                         .filter(found -> !shown.contains(found.match()))
                         .findFirst()
                         .map(found -> Long.toString(found.place() + 1))
                         .orElse(null),
                 mistyped ? addressFault(term, prefix).orElse(null) : null);
+    }
+
+    /** Whether the search has found nothing but assets by their names. */
+    private static boolean mayMeanAName(SearchTerm term, List<Match> found) {
+        return found.stream()
+                .allMatch(match -> match.kind().equals("asset")
+                        && !match.label().equalsIgnoreCase(term.head())
+                        && !term.matches(match.id()));
     }
 
     /** The transactions among the results that the index or a node still has. */

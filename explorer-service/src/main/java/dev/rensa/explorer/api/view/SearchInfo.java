@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param onlySimilar whether nothing matches, and the results are memos that only begin with the query
  * @param more whether further results are left out
+ * @param incomplete whether the search has reached a limit before it has seen all that could match
  * @param next {@code after} for the older transactions with this memo; absent if there are none
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -17,6 +18,7 @@ public record SearchInfo(
         List<Match> results,
         boolean onlySimilar,
         boolean more,
+        boolean incomplete,
         @Nullable String next,
         @Nullable String addressProblem) {
 
