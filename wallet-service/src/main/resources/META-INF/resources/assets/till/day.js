@@ -1,6 +1,6 @@
 // The sales of a day, and its totals for closing the till.
 import { explain, get, query } from "../wallet/api.js";
-import { plusDays, ZONE } from "../wallet/days.js";
+import { ZONE } from "../wallet/days.js";
 import { copy, fillList, say, setOptional, setText, timeText } from "../wallet/dom.js";
 import { exact, grouped, show } from "../wallet/money.js";
 import { timeOfDay } from "../card/texts.js";
@@ -41,7 +41,8 @@ export function dayOf(parts, counter) {
     pages = 1;
     refresh();
   });
-  parts.hour.append(...Array.from({ length: 24 }, (_, hour) => new Option(say("tillFromHour", hour), hour || "")));
+  parts.hour.append(...Array.from({ length: 24 }, (_, hour) => new Option("", hour || "")));
+  nameHours(parts.hour, 0);
   parts.hour.value = localStorage.getItem(DAY_BEGINS) ?? "";
   parts.hour.addEventListener("change", () => {
     localStorage.setItem(DAY_BEGINS, parts.hour.value);
@@ -55,33 +56,25 @@ export function dayOf(parts, counter) {
   return refresh;
 }
 
-/**
- * The whole hours by which this browser's clock is ahead of an asset's days. Summer time does not count, because the
- * days would then overlap or leave a gap when it changes.
- */
-function hoursAhead({ utcOffsetMinutes = 0 }) {
-  const offsets = [0, 6].map((month) => -new Date(new Date().getFullYear(), month).getTimezoneOffset());
-  return offsets.includes(utcOffsetMinutes) ? 0 : Math.round((Math.min(...offsets) - utcOffsetMinutes) / 60);
-}
-
-/** The wallet counts days and hours in the asset's zone, and the cashier in the browser's. */
-async function load(definition, chosenDay, hour, pages) {
-  const { asset } = definition;
-  const begins = Number(hour) - hoursAhead(definition);
-  const daysAhead = Math.floor(begins / 24);
-  const dayBegins = begins - daysAhead * 24 || undefined;
-  const day = chosenDay && plusDays(chosenDay, daysAhead);
-  const first = await get(`/sales${query({ asset, day, dayBegins, limit: PAGE })}`);
+async function load({ asset }, day, dayBegins, pages) {
+  const common = { asset, dayBegins, zone: ZONE, limit: PAGE };
+  const first = await get(`/sales${query({ ...common, day })}`);
   for (let page = 1; page < pages && first.next; page++) {
-    const { sales, next } = await get(`/sales${query({ asset, day: first.day, dayBegins, limit: PAGE, before: first.next })}`);
+    const { sales, next } = await get(`/sales${query({ ...common, day: first.day, before: first.next })}`);
     Object.assign(first, { sales: [...first.sales, ...sales], next });
   }
-  return { ...first, day: plusDays(first.day, -daysAhead) };
+  return first;
+}
+
+/** A day begins at a whole hour of the asset, which is half past in some zones. */
+function nameHours(select, minutes) {
+  [...select.options].forEach((option, hour) => setText(option, say("tillFromHour", hour, String(minutes).padStart(2, "0"))));
 }
 
 function showDay(parts, page, chosenDay, counter) {
   const { day, symbol, totals, sales, next } = page;
   explainTotals(parts, page);
+  nameHours(parts.hour, new Date(page.fromMillis).getMinutes());
   setText(parts.dayTitle, say(chosenDay ? "tillEarlierDay" : "tillToday"));
   if (!chosenDay) {
     parts.day.max = day;

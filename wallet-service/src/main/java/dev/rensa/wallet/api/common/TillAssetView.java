@@ -12,8 +12,7 @@ public record TillAssetView(
         int decimals,
         String maxCharge,
         String maxEarn,
-        boolean controllable,
-        int utcOffsetMinutes) {
+        boolean controllable) {
 
     public static TillAssetView of(Till.Allowance allowance) {
         AssetDefinition asset = allowance.definition();
@@ -24,7 +23,6 @@ public record TillAssetView(
                 asset.decimals(),
                 asset.toQuantity(allowance.maxCharge()),
                 asset.toQuantity(allowance.maxEarn()),
-                asset.is(AssetFlag.CONTROLLABLE),
-                asset.utcOffsetMinutes());
+                asset.is(AssetFlag.CONTROLLABLE));
     }
 }

@@ -12,6 +12,7 @@ import dev.rensa.protocol.asset.AssetDefinition;
 import dev.rensa.protocol.asset.Day;
 import dev.rensa.protocol.receipt.ReceiptDocument;
 import dev.rensa.protocol.verdict.RejectionReason;
+import dev.rensa.service.books.BookPeriod;
 import dev.rensa.service.http.ProblemException;
 import dev.rensa.wallet.api.asset.OperationReader;
 import dev.rensa.wallet.api.common.RequestReader;
@@ -58,6 +59,7 @@ import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
+import java.time.ZoneId;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -211,24 +213,29 @@ public class SaleResource {
             @QueryParam("shop") @SellerLookup.Shop @Nullable String shop,
             @QueryParam("asset") @NodeParameters.AssetName @Nullable String asset,
             @QueryParam("day")
-                    @Schema(description = "A day of the asset; today when left out", format = "date")
+                    @Schema(description = "The day; today when left out", format = "date")
                     @Nullable
                     String day,
             @QueryParam("dayBegins")
                     @DefaultValue("0")
                     @Min(0)
                     @Max(23)
-                    @Schema(description = "The hour at which the day begins, in the asset's offset from UTC")
+                    @Schema(description = "The hour at which the day begins")
                     int dayBegins,
+            @QueryParam("zone")
+                    @Schema(description = "Time zone of the day, such as `Europe/Berlin`; the asset's offset from UTC when left out. The day begins at a whole hour of the asset", minLength = 1)
+                    @Nullable
+                    String zone,
             @QueryParam("before") @WalletInputs.PageCursor @Nullable String before,
             @QueryParam("limit") @DefaultValue("100") @WalletInputs.PageLimit int limit) {
         Seller seller = sellers.reader(shop);
         AssetDefinition definition = sellers.asset(asset);
+        ZoneId place = zone == null ? definition.offset() : BookPeriod.parseZone(zone);
         Day chosen = day == null
-                ? TillDay.dayAt(definition, assets.nowMillis(definition.id()), dayBegins)
+                ? TillDay.dayAt(definition, assets.nowMillis(definition.id()), dayBegins, place)
                 : OperationReader.day(day, "day");
         return presenter.page(
-                new TillDay(nodes.requireNetwork().hash(), seller, definition, chosen, dayBegins),
+                new TillDay(nodes.requireNetwork().hash(), seller, definition, chosen, dayBegins, place),
                 before == null ? null : cursor(seller, before),
                 limit);
     }

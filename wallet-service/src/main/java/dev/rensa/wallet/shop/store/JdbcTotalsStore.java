@@ -86,7 +86,7 @@ public final class JdbcTotalsStore implements TotalsStore {
         ids.addAll(ids(UNNOTICED + NEWEST_OF_SHOP, shop));
         if (ids.size() >= MAX_UNCOUNTED) {
             String around = " shop = ? AND day BETWEEN ? AND ?";
-            List<Object> days = List.of(shop, day.day().number() - 1, day.day().number() + 1);
+            List<Object> days = List.of(shop, day.firstAssetDay() - 1, day.firstAssetDay() + 1);
             ids.addAll(ids(UNCOUNTED + " AND" + around, days));
             ids.addAll(ids("SELECT sale_id FROM sale_refund WHERE" + around, days));
         }
