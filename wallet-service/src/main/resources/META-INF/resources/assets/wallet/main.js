@@ -25,7 +25,7 @@ import { jointChangeView, jointPayView } from "./joint/propose.js";
 import { keyView } from "./key.js";
 import { keysView } from "./keys.js";
 import { loadNames } from "./names.js";
-import { hasAssets, hasNode, height, loadStatus, status } from "./network.js";
+import { hasAssets, hasNode, hasRole, height, loadStatus, status } from "./network.js";
 import { showNotices } from "./notices.js";
 import { payoutView } from "./payout.js";
 import { payoutReportView } from "./payouts.js";
@@ -51,45 +51,48 @@ const BURST_MILLIS = 200;
 /** A node's balance may lag behind an event, so the following round reloads too. */
 const RELOADS_PER_CHANGE = 2;
 
+const ROLES = ["spender", "approver", "enroller", "admin"];
+
+/** The path, the section and the view, and the role without which the view is of no use. */
 const ROUTES = [
   [/^#?\/?$/, "wallets", walletsView],
-  [/^#\/new$/, "wallets", createView],
-  [/^#\/new\/(import)$/, "wallets", createView],
-  [/^#\/new\/customer$/, "wallets", customerView],
+  [/^#\/new$/, "wallets", createView, "admin"],
+  [/^#\/new\/(import)$/, "wallets", createView, "admin"],
+  [/^#\/new\/customer$/, "wallets", customerView, "enroller"],
   [/^#\/wallets\/([^/]+)$/, "wallets", walletView],
   [/^#\/wallets\/([^/]+)\/cards$/, "wallets", cardsView],
-  [/^#\/wallets\/([^/]+)\/send$/, "wallets", sendView],
+  [/^#\/wallets\/([^/]+)\/send$/, "wallets", sendView, "spender"],
   [/^#\/wallets\/([^/]+)\/receive$/, "wallets", receiveView],
   [/^#\/wallets\/([^/]+)\/received\/([^/]+)$/, "wallets", receivedView],
   [/^#\/wallets\/([^/]+)\/payouts$/, "wallets", payoutView],
   [/^#\/wallets\/([^/]+)\/payouts\/([^/]+)$/, "wallets", payoutReportView],
   [/^#\/wallets\/([^/]+)\/settings$/, "wallets", settingsView],
   [/^#\/wallets\/([^/]+)\/statement$/, "wallets", statementView],
-  [/^#\/wallets\/([^/]+)\/(\d+)\/(redeem|transfer)\/([^/]+)$/, "wallets", spendView],
+  [/^#\/wallets\/([^/]+)\/(\d+)\/(redeem|transfer)\/([^/]+)$/, "wallets", spendView, "spender"],
   [/^#\/wallets\/([^/]+)\/issue\/([^/]+)$/, "wallets", payoutView],
   [/^#\/wallets\/([^/]+)\/holds$/, "wallets", holdsView],
   [/^#\/wallets\/([^/]+)\/holds\/(outgoing)$/, "wallets", holdsView],
-  [/^#\/wallets\/([^/]+)\/holds\/(reserve|offer)$/, "wallets", placeView],
+  [/^#\/wallets\/([^/]+)\/holds\/(reserve|offer)$/, "wallets", placeView, "spender"],
   [/^#\/wallets\/([^/]+)\/holds\/([0-9a-f]{64})$/, "wallets", holdView],
   [/^#\/wallets\/([^/]+)\/joint$/, "wallets", jointAccountsView],
   [/^#\/wallets\/([^/]+)\/joint\/(\w+)$/, "wallets", jointAccountView],
-  [/^#\/wallets\/([^/]+)\/joint\/(\w+)\/pay$/, "wallets", jointPayView],
-  [/^#\/wallets\/([^/]+)\/joint\/(\w+)\/signers$/, "wallets", jointChangeView],
+  [/^#\/wallets\/([^/]+)\/joint\/(\w+)\/pay$/, "wallets", jointPayView, "approver"],
+  [/^#\/wallets\/([^/]+)\/joint\/(\w+)\/signers$/, "wallets", jointChangeView, "approver"],
   [/^#\/assets$/, "assets", assetsView],
-  [/^#\/assets\/new$/, "assets", defineView],
+  [/^#\/assets\/new$/, "assets", defineView, "spender"],
   [/^#\/assets\/([^/]+)$/, "assets", assetView],
   [/^#\/assets\/([^/]+)\/statement$/, "assets", reportView],
-  [/^#\/assets\/([^/]+)\/(issue|admit|freeze|unfreeze|reclaim|hand-over|refund|revoke|appoint)$/, "assets", taskView],
-  [/^#\/assets\/([^/]+)\/(refund)\/([0-9a-f]{64})$/, "assets", taskView],
+  [/^#\/assets\/([^/]+)\/(issue|admit|freeze|unfreeze|reclaim|hand-over|refund|revoke|appoint)$/, "assets", taskView, "spender"],
+  [/^#\/assets\/([^/]+)\/(refund)\/([0-9a-f]{64})$/, "assets", taskView, "spender"],
   [/^#\/transfers\/([^/]+)$/, "wallets", transferView],
   [/^#\/approvals$/, "approvals", approvalsView],
   [/^#\/contacts$/, "contacts", contactsView],
   [/^#\/vault$/, "vault", vaultView],
-  [/^#\/administration$/, "administration", administrationView],
-  [/^#\/keys$/, "administration", keysView],
-  [/^#\/webhooks$/, "administration", webhooksView],
-  [/^#\/backups$/, "administration", backupsView],
-  [/^#\/review$/, "administration", reviewView],
+  [/^#\/administration$/, "administration", administrationView, "admin"],
+  [/^#\/keys$/, "administration", keysView, "admin"],
+  [/^#\/webhooks$/, "administration", webhooksView, "admin"],
+  [/^#\/backups$/, "administration", backupsView, "admin"],
+  [/^#\/review$/, "administration", reviewView, "admin"],
 ];
 
 const content = document.getElementById("content");
@@ -113,7 +116,7 @@ async function route() {
   }
   shown = location.hash;
   const visit = ++visits;
-  const [pattern, section, make] = ROUTES.find(([path]) => path.test(location.hash)) ?? [];
+  const [pattern, section, make, role] = ROUTES.find(([path]) => path.test(location.hash)) ?? [];
   for (const link of document.querySelectorAll("[data-nav]")) {
     link.toggleAttribute("aria-current", link.dataset.nav === section);
     if (link.dataset.nav === section) {
@@ -125,7 +128,7 @@ async function route() {
   if (!content.firstElementChild?.matches("section")) {
     content.replaceChildren(copy("view-loading").root);
   }
-  const next = await viewOf(pattern, make).catch((failure) =>
+  const next = await viewOf(pattern, make, role).catch((failure) =>
     failure instanceof Problem && needsOtherKey(failure) ? strangerView(failure) : problemView(failure),
   );
   if (visit === visits) {
@@ -141,7 +144,7 @@ function needsOtherKey(problem) {
   return problem.status === 401 || problem.code === "restore-unconfirmed";
 }
 
-async function viewOf(pattern, make) {
+async function viewOf(pattern, make, role) {
   const navigation = document.querySelector(".top nav");
   navigation.hidden = false;
   try {
@@ -151,6 +154,7 @@ async function viewOf(pattern, make) {
       throw failure;
     }
     navigation.hidden = true;
+    delete document.body.dataset.lacks;
     document.getElementById("with-key").hidden = isSignedIn;
     return narrowRoleView();
   }
@@ -158,6 +162,9 @@ async function viewOf(pattern, make) {
   showStatus();
   if (!make) {
     throw new Error(say("problemPage"));
+  }
+  if (role && !hasRole(role)) {
+    throw new Error(say("roleMissing"));
   }
   return make(...pattern.exec(location.hash).slice(1).map(decodeURIComponent));
 }
@@ -237,11 +244,13 @@ function showStatus() {
     ready ? say("networkIs", network.name, tip.toLocaleString("en")) : say("networkUnknown"),
   );
   document.getElementById("with-key").hidden = !apiKey();
-  const lacks = { assets: !hasAssets(), contacts: limited, vault: limited, administration: limited };
+  const lacks = { assets: !hasAssets(), contacts: limited, vault: limited, administration: !hasRole("admin") };
   for (const link of document.querySelectorAll("[data-nav]")) {
     link.parentElement.hidden = Boolean(lacks[link.dataset.nav]);
   }
   document.body.classList.toggle("limited", Boolean(limited));
+  // The styles hide each element whose `data-role` the caller lacks.
+  document.body.dataset.lacks = ROLES.filter((role) => !hasRole(role)).join(" ");
   document.body.classList.toggle("only-coins", !hasAssets());
 }
 

@@ -22,6 +22,11 @@ export function status() {
   return known;
 }
 
+/** Whether the caller has a role, or one that includes it. */
+export function hasRole(role) {
+  return known.roles.includes(role);
+}
+
 export async function loadStatus() {
   const loaded = await get("/status");
   if (isSignedIn && known && identityOf(known.caller) !== identityOf(loaded.caller)) {

@@ -8,7 +8,7 @@ import { announce, ask, copy, fillList, say, setOptional, setShort, setText } fr
 import { clicks, submits } from "./forms.js";
 import { amountProblem, coins, exact, parseCoins, sentence } from "./money.js";
 import { getNamed, labelOf, learnNames, learnTexts, nameOf, resolve } from "./names.js";
-import { hasAssets, status, symbol } from "./network.js";
+import { hasAssets, hasRole, status, symbol } from "./network.js";
 
 export async function settingsView(id) {
   const path = `/wallets/${encodeURIComponent(id)}`;
@@ -17,6 +17,7 @@ export async function settingsView(id) {
   parts.back.href = `#${path}`;
   showWallet(parts, wallet, path);
   parts.label.value = wallet.label;
+  parts.label.readOnly = !mayRename();
   parts.add.hidden = wallet.watchOnly;
   parts.policy.hidden = wallet.watchOnly;
   saves(parts.rename, parts.renameError, async () => {
@@ -36,6 +37,10 @@ export async function settingsView(id) {
   });
   clicks(parts.erase, parts.eraseError, () => erase(path));
   return { root: parts.root };
+}
+
+function mayRename() {
+  return hasRole("spender") && !status().limited;
 }
 
 /** An attempt without an answer may have added the account already. */
@@ -65,11 +70,13 @@ async function erase(path) {
 
 async function offerPolicy(parts, path, first) {
   let policy = first;
-  parts.noApprover.hidden = status().limited || (await hasOtherApprover());
+  parts.noApprover.hidden = !hasRole("admin") || (await hasOtherApprover());
   // Without API keys all callers are one person. An existing limit can still be removed.
   parts.approvalAbove.disabled = status().access === "loopback" && policy.approvalAbove === undefined;
   parts.assetLimit = await assetLimitsOf(parts, path);
   showPolicy(parts, policy);
+  parts.readOnly.hidden = hasRole("admin");
+  parts.policy.querySelectorAll("input, textarea").forEach((field) => (field.readOnly = !hasRole("admin")));
   saves(parts.policy, parts.policyError, async () => {
     await learnTexts(parts.recipients.value.split("\n"));
     const wanted = policyOf(parts);
@@ -86,7 +93,7 @@ async function offerPolicy(parts, path, first) {
   });
 }
 
-/** Only administrators can list keys. Other callers cannot change limits, so they need no warning. People have no keys. */
+/** People who have signed in have no keys. */
 async function hasOtherApprover() {
   const approves = (key) =>
     ["approver", "admin"].includes(key.role) && !key.revokedAtMillis && `key:${key.name}` !== status().caller;
@@ -110,6 +117,7 @@ function showWallet(parts, wallet, path) {
     item.label.setAttribute("aria-label", name);
     item.label.placeholder = name;
     item.label.value = account.label ?? "";
+    item.label.readOnly = !mayRename();
     saves(item.root.querySelector("form"), parts.accountsError, () =>
       call("PATCH", `${path}/accounts/${account.index}`, JSON.stringify({ label: item.label.value.trim() })),
     );

@@ -41,6 +41,9 @@ final class IntendedChanges {
                 object.remove(List.of("symbol", "asset", "quantity", "traceId"));
                 object.remove(object.has("operations") ? "recipient" : "validUntilMillis");
             }
+            if (object.has("caller") && object.has("access")) {
+                object.remove("roles");
+            }
             if (isApproval) {
                 object.remove("recipient");
             }

@@ -5,6 +5,7 @@ import dev.rensa.protocol.api.StatusView;
 import dev.rensa.service.database.DatabaseException;
 import dev.rensa.service.progress.Progress;
 import dev.rensa.wallet.access.KeyRing;
+import dev.rensa.wallet.access.Role;
 import dev.rensa.wallet.api.caller.Caller;
 import dev.rensa.wallet.api.common.Presenter;
 import dev.rensa.wallet.backup.Backups;
@@ -29,6 +30,7 @@ import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 
@@ -111,6 +113,7 @@ public class StatusResource {
                         .orElse(null),
                 ring.isOpen() ? "loopback" : "keys",
                 caller.actor(),
+                Stream.of(Role.values()).filter(caller::has).map(Role::code).toList(),
                 clock.millis(),
                 isLimited
                         ? new StatusViews.ReconciliationView(

@@ -34,6 +34,7 @@ public final class StatusViews {
             @Nullable String faucetAddress,
             String access,
             String caller,
+            List<String> roles,
             long timeMillis,
             @Nullable ReconciliationView reconciliation,
             @Nullable Integer rules,
