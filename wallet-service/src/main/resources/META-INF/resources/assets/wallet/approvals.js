@@ -37,7 +37,7 @@ export async function loadWaiting() {
 }
 
 /** At least the newest `count` requests that were refused or withdrawn, or that have expired. */
-async function loadEnded(count) {
+export async function loadEnded(count) {
   const load = async (state) => {
     const ended = [];
     let page = {};

@@ -9,13 +9,19 @@ import { status, symbol } from "./network.js";
 import { isUnpaid, showReceivedState, showState } from "./states.js";
 
 export function fillEntry(parts, entry, path) {
+  if (entry.cancelled) {
+    fillTransfer(parts, entry.cancelled);
+    setTime(parts.time, entry.atMillis);
+    return;
+  }
   const { counterparty, transactionId, height } = entry;
   const link = detailsOf(entry, path);
   if (link) {
     parts.link.href = link;
   }
   parts.to.title = counterparty ?? "";
-  setText(parts.to, wordsOf(entry, counterparty && partyOf(counterparty)));
+  const party = counterparty && partyOf(counterparty);
+  setText(parts.to, entry.offer ? say(entry.offer.isDeclined ? "gotDeclined" : "offerReturned", party) : wordsOf(entry, party));
   showChange(parts.amount, entry, entry.symbol);
   if (!entry.final) {
     parts.amount.classList.remove("in");

@@ -2,6 +2,7 @@
 import { Problem, explain, get, query } from "./api.js";
 import { copy, fillList, say, setOptional, setText } from "./dom.js";
 import { clicks } from "./forms.js";
+import { causesOf } from "./history-causes.js";
 import { fillEntry, fillReceived, fillTransfer } from "./history-rows.js";
 import { searchOf } from "./history-search.js";
 import { incomingOf } from "./incoming.js";
@@ -23,6 +24,7 @@ const FILLS = { entries: fillEntry, received: fillReceived, transfers: fillTrans
 /** The history in a wallet's view. Returns the view's `refresh` and `poll` for it. */
 export function historyOf(parts, path) {
   const loadIncoming = incomingOf(path);
+  const explainEntries = causesOf(path);
   const history = { most: PAGE };
   const chosen = () => parts.choice.elements.list.value;
   const refresh = async () => {
@@ -33,6 +35,9 @@ export function historyOf(parts, path) {
       status().network ? get("/received/search") : {},
       loadIncoming(),
     ]);
+    if (list === "entries") {
+      lists.page = { ...lists.page, items: await explainEntries(lists.page.items) };
+    }
     await learnNames([lists, incoming]);
     // A slow answer must not replace the results of a later search.
     if (filter === search.filter() && list === chosen()) {

@@ -1,6 +1,6 @@
 // One payment: how far it is, what it is, and the log that tells how it came there.
 import { nameOfActor } from "./actor.js";
-import { call, explain, explainReason, get, post, saveAnswer } from "./api.js";
+import { call, explain, explainReason, get, post, query, saveAnswer } from "./api.js";
 import { asRequested, fillOperations, fullMemoFacts, memoOf, operationsOf, sizesOf } from "./asset/operations.js";
 import { announce, ask, clockText, copy, fillList, once, say, setText, setTime, timeText } from "./dom.js";
 import { linkTransfer } from "./explorer.js";
@@ -13,6 +13,9 @@ import { hasAssets, hasRefunds, status, symbol } from "./network.js";
 import { confirmationsText, isFinalAtOnce, isOpen, isUnpaid, showState, stateName } from "./states.js";
 
 const STEPS = ["requested", "reserved", "signed", "submitted", "mined", "final"];
+/** The wallet itself, and any caller of a wallet without keys. */
+const NOBODY = ["wallet", "local"];
+const KEY_OF_APPROVAL = "approval ";
 const EXPLANATIONS = {
   requested: "eventRequested",
   reserved: "eventReserved",
@@ -25,13 +28,14 @@ const EXPLANATIONS = {
 export async function transferView(id) {
   const parts = copy("view-transfer");
   let transfer;
-  let wallet;
+  let approval;
   const refresh = async () => {
     transfer = await getNamed(`/transfers/${encodeURIComponent(id)}`);
-    showTransfer(parts, transfer);
+    approval ??= approvalOf(transfer);
+    showTransfer(parts, transfer, await approval);
   };
   await refresh();
-  wallet = await get(`/wallets/${encodeURIComponent(transfer.walletId)}`);
+  const wallet = await get(`/wallets/${encodeURIComponent(transfer.walletId)}`);
   setText(parts.wallet, labelOf(wallet));
   parts.back.href = `#/wallets/${encodeURIComponent(transfer.walletId)}`;
   parts.raise.addEventListener("click", () => raiseFee(transfer, refresh));
@@ -40,7 +44,20 @@ export async function transferView(id) {
   return { root: parts.root, refresh, poll: refresh };
 }
 
-function showTransfer(parts, transfer) {
+/** The request that became this transfer has the same key. One without a key gives the transfer `approval ID` as its key. */
+async function approvalOf({ id, idempotencyKey: key }) {
+  const load = async () => {
+    if (key?.startsWith(KEY_OF_APPROVAL)) {
+      return [await get(`/approvals/${encodeURIComponent(key.slice(KEY_OF_APPROVAL.length))}`)];
+    }
+    // Only the wallet's own keys have a space.
+    return key && !key.includes(" ") ? (await get(`/approvals${query({ idempotencyKey: key })}`)).approvals : [];
+  };
+  // The payment's state matters more than this name.
+  return (await load().catch(() => [])).find(({ transferId }) => transferId === id);
+}
+
+function showTransfer(parts, transfer, approval) {
   showState(parts.state, transfer);
   if (transfer.kind === "assets") {
     const pays = transfer.operations.some(({ kind }) => ["transfer", "redeem"].includes(kind));
@@ -72,7 +89,7 @@ function showTransfer(parts, transfer) {
   parts.actions.hidden = !mayChange;
   setText(parts.cancel, say(holdTitleOf(transfer) ? "cancelRequest" : "cancelTransfer"));
   parts.raise.hidden = transfer.transactionId === undefined || Boolean(status().standstill);
-  fillFacts(parts.facts, facts(transfer));
+  fillFacts(parts.facts, facts(transfer, approval));
   fillList(parts.history, transfer.history, (event) => event.version, () => copy("item-event"), (item, event) => {
     setTime(item.time, event.atMillis, false);
     setText(item.state, stateName(event.state));
@@ -118,7 +135,7 @@ function showSteps(parts, transfer) {
   });
 }
 
-function facts(transfer) {
+function facts(transfer, approval) {
   const text = (value) => (element) => setText(element, String(value));
   const address = (value) => (element) => fillAddress(element, value);
   const all = [
@@ -157,7 +174,14 @@ function facts(transfer) {
   } else if (transfer.validUntilMillis) {
     all.push([say("deadline"), text(timeText(transfer.validUntilMillis))]);
   }
-  all.push([say("asked"), text(timeText(transfer.createdAtMillis))]);
+  all.push([say("asked"), text(timeText(approval?.createdAtMillis ?? transfer.createdAtMillis))]);
+  const requester = approval?.requestedBy ?? transfer.history[0]?.actor;
+  if (requester && !NOBODY.includes(requester)) {
+    all.push([say("askedBy"), text(nameOfActor(requester))]);
+  }
+  if (approval) {
+    all.push([say("approvedBy"), text(`${nameOfActor(approval.decidedBy)} · ${timeText(approval.decidedAtMillis)}`)]);
+  }
   return [...all, ...fullMemoFacts(transfer)];
 }
 

@@ -1,6 +1,6 @@
 // One wallet: balance, ways to pay and to be paid, and what came in and went out.
 import { get } from "./api.js";
-import { fillRequests, loadWaiting } from "./approvals.js";
+import { fillRequests, loadEnded, loadWaiting } from "./approvals.js";
 import { choicesOf, loadAssets, loadHoldingList } from "./asset/catalog.js";
 import { showHoldings } from "./asset/holdings.js";
 import { copy, fillList, say, setOptional, setShort, setText } from "./dom.js";
@@ -15,10 +15,14 @@ import { hasOnlyAssets, kindOf, showBalance } from "./wallets.js";
 
 const MAX_COUNTED_ACCOUNTS = 10;
 
+/** The page of the approvals has further and older ended requests. A request can be open for the first of these two weeks. */
+const MAX_ENDED = 5;
+const ENDED_MILLIS = 14 * 86_400_000;
+
 export async function walletView(id) {
   const path = `/wallets/${encodeURIComponent(id)}`;
   const parts = copy("view-wallet");
-  const load = () => Promise.all([get(path), loadHoldingList(path), loadAssets(), showWaiting(parts, id)]);
+  const load = () => Promise.all([get(path), loadHoldingList(path), loadAssets(), showRequests(parts, id)]);
   const [wallet, holdings, { assets }] = await load();
   offerAssets(parts, holdings.assets, assets);
   showWallet(parts, wallet, holdings, assets);
@@ -95,9 +99,13 @@ function fillAccount(parts, account) {
   }
 }
 
-async function showWaiting(parts, id) {
-  const waiting = (await loadWaiting()).filter((approval) => approval.walletId === id);
-  await learnNames(waiting);
+async function showRequests(parts, id) {
+  const lists = await Promise.all([loadWaiting(), loadEnded(MAX_ENDED)]);
+  const [waiting, allEnded] = lists.map((list) => list.filter((approval) => approval.walletId === id));
+  const ended = allEnded.filter(({ createdAtMillis }) => status().timeMillis - createdAtMillis < ENDED_MILLIS).slice(0, MAX_ENDED);
+  await learnNames([waiting, ended]);
+  parts.endedSection.hidden = ended.length === 0;
+  fillRequests(parts.ended, ended);
   parts.waitingSection.hidden = waiting.length === 0;
   fillRequests(parts.waiting, waiting);
 }
