@@ -239,7 +239,7 @@ class HoldPageTest extends PageTestBase {
         assertThat(row(page, "declined the offer of " + bakeryName).locator(".amount"))
                 .hasText("120 " + points);
         look(page, "/wallets/" + bakery, bakeryName, null);
-        assertThat(row(page, "hold for " + innName + " returned").locator(".amount"))
+        assertThat(row(page, innName + " declined your offer").locator(".amount"))
                 .hasText("120 " + points);
     }
 

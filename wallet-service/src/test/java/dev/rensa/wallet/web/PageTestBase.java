@@ -58,10 +58,14 @@ abstract class PageTestBase {
     }
 
     static Page open(String locale, ColorScheme scheme, int width) {
+        return open(locale, scheme, width, Chromium.ZONE);
+    }
+
+    static Page open(String locale, ColorScheme scheme, int width, String zone) {
         if (browser == null) {
             throw new IllegalStateException("the browser is started before each test");
         }
-        return browser.open(locale, scheme, width, HEIGHT);
+        return browser.open(locale, scheme, width, HEIGHT, zone);
     }
 
     /** Makes the window of a page as narrow as a phone. */

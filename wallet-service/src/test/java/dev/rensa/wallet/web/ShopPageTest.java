@@ -39,6 +39,8 @@ import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.UUID;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -397,15 +399,79 @@ class ShopPageTest extends PageTestBase {
     }
 
     @Test
-    void shouldTellASpenderWhoMayChangeLimits() {
-        Page page = signIn(key("spender"), "/wallets/" + WalletSteps.wallet(points) + "/settings");
+    void shouldOfferASpenderOnlyWhatItsRoleCanDo() {
+        String wallet = WalletSteps.wallet(points);
+        Page page = signIn(key("spender"), "/wallets/" + wallet + "/settings");
 
-        page.locator("#policy-transfer").fill("2");
-        button(page, "Save").last().click();
+        assertThat(button(page, "Add an account")).isVisible();
+        assertThat(page.locator("[data-part=erase]")).isHidden();
+        assertThat(page.locator("#policy-transfer")).not().isEditable();
+        assertThat(page.locator("[data-part=policy] button:visible")).hasCount(0);
+        assertThat(page.locator("[data-part=policy]")).containsText("Only an administrator can change");
+        assertThat(link(page, "Administration")).isHidden();
 
-        assertThat(page.locator("[data-part=policyError]"))
-                .hasText("Your role does not allow this. Ask an administrator.");
-        expectConsoleError("Failed to load resource");
+        page.navigate("/#/keys");
+        assertThat(page.locator("main")).containsText("Your role does not allow this.");
+    }
+
+    @Test
+    void shouldOfferAReaderNothingThatChangesAnything() {
+        openTheShop(true);
+        WalletSteps.wantApproval(shop);
+        requestApproval("for the reader", GuardedSettings.ADMIN_KEY);
+        Page page = signIn(key("reader"), "/");
+        String wallet = "/wallets/" + shop;
+
+        Map.of(
+                        "/",
+                        "Wallets",
+                        wallet + "/settings",
+                        "Settings",
+                        wallet + "/cards",
+                        "Cards",
+                        "/approvals",
+                        "Approvals",
+                        "/assets",
+                        "Assets",
+                        "/contacts",
+                        "Contacts",
+                        "/vault",
+                        "Vault")
+                .forEach((path, title) -> {
+                    page.navigate("/#" + path);
+                    assertThat(heading(page)).containsText(title);
+                    assertThat(page.locator("main :is(button, a.button):visible")
+                                    .filter(new Locator.FilterOptions()
+                                            .setHasNotText(Pattern.compile("Next|Show|test coins"))))
+                            .hasCount(0);
+                });
+        page.navigate("/#" + wallet);
+        assertThat(link(page, "Receive")).isVisible();
+        assertThat(link(page, "Send")).isHidden();
+    }
+
+    @Test
+    void shouldShowASpenderWhoHasRefusedOneRequestAndApprovedAnother() {
+        openTheShop(true);
+        WalletSteps.wantApproval(shop);
+        String spender = key("spender");
+        String approver = key("approver");
+        String refused = requestApproval("too dear", spender);
+        String approved = requestApproval("agreed", spender);
+        Page page = signIn(spender, "/approvals");
+        assertThat(button(page, "Withdraw")).hasCount(2);
+        assertThat(link(page, "Add an approver")).hasCount(0);
+
+        given().header(KEY_HEADER, approver).post("/approvals/" + refused + "/refuse");
+        String transfer = given().header(KEY_HEADER, approver)
+                .post("/approvals/" + approved + "/approve")
+                .path("transferId");
+
+        page.navigate("/#/wallets/" + shop);
+        assertThat(page.locator("[data-part=ended] li")).containsText("refused by approver " + points);
+        page.navigate("/#/transfers/" + transfer);
+        assertThat(page.locator(".facts")).containsText("Requested byspender " + points);
+        assertThat(page.locator(".facts")).containsText("Approved byapprover " + points);
     }
 
     @Test
@@ -536,6 +602,30 @@ class ShopPageTest extends PageTestBase {
     }
 
     @Test
+    void shouldBeginTheDayAtMidnightAlsoInSummerTime() {
+        openTheShop(true);
+        Page till = openTheTill("Europe/Berlin");
+        Locator span = till.locator("[data-part=zone]");
+
+        till.locator("input[data-part=day]").fill("2025-07-01");
+        assertThat(span).containsText(Pattern.compile("Jul 1, 2025, 12:00.AM to Jul 2, 2025, 12:00.AM"));
+        till.locator("input[data-part=day]").fill("2025-10-26");
+        assertThat(span).containsText(Pattern.compile("Oct 26, 2025, 12:00.AM to Oct 27, 2025, 12:00.AM"));
+    }
+
+    @Test
+    void shouldOfferOnlyHoursAtWhichADayCanBeginInAZoneWithHalfHours() {
+        openTheShop(true);
+        Page till = openTheTill("Asia/Kolkata");
+
+        till.locator("input[data-part=day]").fill("2025-07-01");
+
+        assertThat(till.locator("[data-part=zone]"))
+                .containsText(Pattern.compile("Jul 1, 2025, 12:30.AM to Jul 2, 2025, 12:30.AM"));
+        assertThat(till.locator("[data-part=hour] option:checked")).hasText("from 0:30");
+    }
+
+    @Test
     void shouldGiveOneInstructionWhileNoNodeAnswers() {
         openTheShop(true);
         Page till = openTheTill();
@@ -609,7 +699,11 @@ class ShopPageTest extends PageTestBase {
     }
 
     private Page openTheTill() {
-        Page till = open("en", ColorScheme.LIGHT, DESKTOP);
+        return openTheTill(Chromium.ZONE);
+    }
+
+    private Page openTheTill(String zone) {
+        Page till = open("en", ColorScheme.LIGHT, DESKTOP, zone);
         tills.add(till);
         till.navigate("/till");
         enterKey(till, tillKey);
@@ -644,6 +738,17 @@ class ShopPageTest extends PageTestBase {
                 .post("/wallets/" + shop + "/trials/payouts")
                 .then()
                 .statusCode(200);
+    }
+
+    private String requestApproval(String memo, String key) {
+        return json("{'recipient':'%s','coins':'2','memo':'%s'}".formatted(WalletSteps.address(customer(points + memo.length())), memo))
+                .header(KEY_HEADER, key)
+                .header("Idempotency-Key", UUID.randomUUID().toString())
+                .post("/wallets/" + shop + "/transfers")
+                .then()
+                .statusCode(202)
+                .extract()
+                .path("id");
     }
 
     private String key(String role) {

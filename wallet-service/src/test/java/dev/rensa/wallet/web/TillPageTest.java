@@ -567,8 +567,7 @@ class TillPageTest extends PageTestBase {
         assertThat(till.locator(".totals dd")).hasText(new String[] {"180", "30", "8", "2"});
         Locator hour = till.getByLabel("Hour at which the day begins");
         hour.selectOption("from 5:00");
-        // The days of the asset follow UTC, and the till is in Tokyo.
-        Assertions.assertThat(till.waitForResponse(Pattern.compile("dayBegins=20"), till::reload)
+        Assertions.assertThat(till.waitForResponse(Pattern.compile("dayBegins=5"), till::reload)
                         .status())
                 .isEqualTo(200);
         assertThat(hour).hasValue("5");

@@ -405,6 +405,13 @@ class WalletPageTest extends PageTestBase {
             return page.locator("h1 .chip").textContent().equals("cancelled");
         });
         assertThat(page.locator("main [data-part=reason]")).containsText("Cancelled by");
+
+        page.navigate("/#/wallets/" + wallet);
+        Locator history = page.locator(".rows[data-part=history]");
+        assertThat(history.locator("li").filter(new Locator.FilterOptions().setHasText("too early")))
+                .containsText("cancelled");
+        assertThat(history).containsText("Fee");
+        assertThat(history).not().containsText("0.00000001");
     }
 
     @Test
