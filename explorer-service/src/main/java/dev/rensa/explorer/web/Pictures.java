@@ -70,7 +70,8 @@ class Pictures {
                 .map(own -> picture(tree, network.agreement(), own.height() + BLOCKS_AFTER_PAYMENT, List.of(coin)));
     }
 
-    private ChainPicture picture(TreeInfo tree, AgreementInfo agreement, long maxHeight, List<ChainPicture.Coin> coins) {
+    private ChainPicture picture(
+            TreeInfo tree, AgreementInfo agreement, long maxHeight, List<ChainPicture.Coin> coins) {
         List<String> miners = network.nodes().stream()
                 .flatMap(node -> Stream.ofNullable(node.report()))
                 .map(report -> report.mining().miner())

@@ -158,8 +158,7 @@ public record TreeDrawing(
     /** The heights that have a column, highest first. */
     private static List<Long> heights(TreeInfo tree, AgreementInfo agreement, long highest) {
         AgreementInfo.CommonBlock common = agreement.lastCommon();
-        boolean folded = folds(agreement)
-                && highest == tree.blocks().getFirst().height();
+        boolean folded = folds(agreement) && highest == tree.blocks().getFirst().height();
         long afterFork = common == null ? 0 : common.height() + 1;
         return tree.blocks().stream()
                 .filter(block -> block.height() <= highest)
@@ -174,7 +173,8 @@ public record TreeDrawing(
     }
 
     /** Maps each block on a node's chain to the best branch that contains it. */
-    private static Map<String, String> branches(List<TreeBlockInfo> blocks, TreeBlockInfo best, AgreementInfo agreement) {
+    private static Map<String, String> branches(
+            List<TreeBlockInfo> blocks, TreeBlockInfo best, AgreementInfo agreement) {
         Map<String, TreeBlockInfo> byHash = new HashMap<>();
         blocks.forEach(block -> byHash.put(block.hash(), block));
         Map<String, String> branches = new HashMap<>();

@@ -741,7 +741,8 @@ class ShopPageTest extends PageTestBase {
     }
 
     private String requestApproval(String memo, String key) {
-        return json("{'recipient':'%s','coins':'2','memo':'%s'}".formatted(WalletSteps.address(customer(points + memo.length())), memo))
+        return json("{'recipient':'%s','coins':'2','memo':'%s'}"
+                        .formatted(WalletSteps.address(customer(points + memo.length())), memo))
                 .header(KEY_HEADER, key)
                 .header("Idempotency-Key", UUID.randomUUID().toString())
                 .post("/wallets/" + shop + "/transfers")

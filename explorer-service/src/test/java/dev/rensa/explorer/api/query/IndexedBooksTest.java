@@ -357,16 +357,24 @@ class IndexedBooksTest {
         for (int block = 0; block < 11; block++) {
             String prefix = "4712 note " + block + "-";
             AssetOperation[] issues = IntStream.range(0, 100)
-                    .mapToObj(line -> new AssetOperation.Issue(POINT.id(), BOB.publicKey(), Cafe.JUNE, 1, prefix + line))
+                    .mapToObj(
+                            line -> new AssetOperation.Issue(POINT.id(), BOB.publicKey(), Cafe.JUNE, 1, prefix + line))
                     .toArray(AssetOperation[]::new);
             chain = chain.withAt(
-                    chain.tip().header().timestampMillis() + 1, Cafe.signed(GENESIS, BOB, 2 + block, Amount.ZERO, issues));
+                    chain.tip().header().timestampMillis() + 1,
+                    Cafe.signed(GENESIS, BOB, 2 + block, Amount.ZERO, issues));
         }
         index(chain);
         LedgerSearch search = new LedgerSearch(database.assets(), database.queries());
 
         assertThat(search.hasUnreadMemos("4712", AccountHistory.END)).isTrue();
-        assertThat(search.hasUnreadMemos("4712", database.queries().transactionsIn(chain.height(), 0, 1).getFirst().place())).isFalse();
+        assertThat(search.hasUnreadMemos(
+                        "4712",
+                        database.queries()
+                                .transactionsIn(chain.height(), 0, 1)
+                                .getFirst()
+                                .place()))
+                .isFalse();
         assertThat(search.hasUnreadMemos("4711", AccountHistory.END)).isFalse();
         assertThat(search.hasUnreadNames(SearchTerm.of("points"))).isFalse();
         assertThat(database.assets().areMoreThan(0)).isTrue();

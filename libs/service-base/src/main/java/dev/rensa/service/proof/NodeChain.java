@@ -109,7 +109,8 @@ final class NodeChain {
                 .toList();
         if (!first.isEmpty()) {
             var _ = proof.prove(
-                    first, proofs.request(() -> node.certificates(last)).stream().findFirst());
+                    first,
+                    proofs.request(() -> node.certificates(last)).stream().findFirst());
         }
     }
 

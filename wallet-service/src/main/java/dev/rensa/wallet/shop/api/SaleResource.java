@@ -212,9 +212,7 @@ public class SaleResource {
     public SaleViews.SalePage listSales(
             @QueryParam("shop") @SellerLookup.Shop @Nullable String shop,
             @QueryParam("asset") @NodeParameters.AssetName @Nullable String asset,
-            @QueryParam("day")
-                    @Schema(description = "The day; today when left out", format = "date")
-                    @Nullable
+            @QueryParam("day") @Schema(description = "The day; today when left out", format = "date") @Nullable
                     String day,
             @QueryParam("dayBegins")
                     @DefaultValue("0")
@@ -223,7 +221,10 @@ public class SaleResource {
                     @Schema(description = "The hour at which the day begins")
                     int dayBegins,
             @QueryParam("zone")
-                    @Schema(description = "Time zone of the day, such as `Europe/Berlin`; the asset's offset from UTC when left out. The day begins at a whole hour of the asset", minLength = 1)
+                    @Schema(
+                            description =
+                                    "Time zone of the day, such as `Europe/Berlin`; the asset's offset from UTC when left out. The day begins at a whole hour of the asset",
+                            minLength = 1)
                     @Nullable
                     String zone,
             @QueryParam("before") @WalletInputs.PageCursor @Nullable String before,

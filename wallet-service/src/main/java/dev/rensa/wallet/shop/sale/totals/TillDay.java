@@ -39,7 +39,11 @@ public record TillDay(BlockHash network, Seller seller, AssetDefinition asset, D
     }
 
     private static int firstHour(AssetDefinition asset, long day, int begins, ZoneId zone) {
-        long millis = LocalDate.ofEpochDay(day).atTime(begins, 0).atZone(zone).toInstant().toEpochMilli();
+        long millis = LocalDate.ofEpochDay(day)
+                .atTime(begins, 0)
+                .atZone(zone)
+                .toInstant()
+                .toEpochMilli();
         return (int) Math.max(0, Math.ceilDiv(millis - asset.startMillis(new Day(0)), HOUR_MILLIS));
     }
 
