@@ -140,10 +140,16 @@ final class BestBranch {
         firstMissing = height;
     }
 
-    /** Adds the rows of a header that is not linked to the stored ones, and that becomes the tip. */
+    /** Adds the rows of a header that becomes the tip, and none for its ancestors. */
     static void stageTip(HeaderRecord record, StorageBatch batch) {
         byte[] hash = record.hash().toBytes();
         batch.put(Column.BEST_HEADERS, Records.height(record.height()), hash).put(Column.META, TIP_KEY, hash);
+    }
+
+    /** A child of the tip was stored with its body. No earlier body is missing. */
+    void extendedBy(HeaderRecord child) {
+        firstMissing = child.height() + 1;
+        tip = child;
     }
 
     /** The branch now begins with a stored header above the head. Bodies are held until {@link #restartAt}. */

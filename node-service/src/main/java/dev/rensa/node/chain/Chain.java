@@ -35,6 +35,7 @@ public final class Chain extends StoredChain {
     private final HeaderRules headerRules;
     private final BodyRules bodyRules;
     private final BodyIntake bodyIntake;
+    private final NextBlock nextBlock;
     private final SnapshotInstaller installer;
     private final History history;
     private final Backfill backfill;
@@ -51,6 +52,7 @@ public final class Chain extends StoredChain {
         this.headerRules = new HeaderRules(genesis, consensus);
         this.bodyRules = new BodyRules(genesis, Genesis.networkId(block0.hash()));
         this.bodyIntake = new BodyIntake(headers, bodies, bodyRules, ledger, bestBranch, forkChoice);
+        this.nextBlock = new NextBlock(this, consensus, bodyRules, this::intake);
         this.installer = new SnapshotInstaller(
                 genesis, storage, headers, ledger, bestBranch, forkChoice, bodyIntake, imports, guard);
         this.history = new History(this, storage, consensus.baseRules());
@@ -127,6 +129,10 @@ public final class Chain extends StoredChain {
      */
     public BlockOutcome acceptBlock(Block block, long nowMillis) {
         return guard.writing(() -> {
+            Optional<List<ChainChange>> changes = nextBlock.connect(block, nowMillis);
+            if (changes.isPresent()) {
+                return new BlockOutcome.Connected(changes.get());
+            }
             HeaderOutcome outcome = acceptHeaders(List.of(block.header()), nowMillis);
             return switch (outcome) {
                 case HeaderOutcome.Rejected(int index, Rejection rejection) ->
@@ -149,12 +155,14 @@ public final class Chain extends StoredChain {
     }
 
     /**
-     * Validates a block on top of the head as if it were connected, and changes nothing. Its signatures were checked.
+     * Validates a block on top of the head as if it were connected, and stores nothing. Its signatures were checked. If
+     * it is accepted next, it is not executed again.
      *
      * @throws IllegalStateException if {@link #isTemplateReady} is false
      */
     public Optional<Rejection> tryOut(CheckedBlock checked, long nowMillis) {
         return guard.writing(() -> {
+            nextBlock.expect(checked);
             Block block = checked.block();
             HeaderRecord head = headers.require(ledger.head().hash());
             return headerRules

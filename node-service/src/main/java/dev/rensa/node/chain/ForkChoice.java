@@ -132,6 +132,22 @@ final class ForkChoice {
         return refused.contains(hash);
     }
 
+    /** Whether the head is the best known block and free to move. A valid child of it then wins without a choice. */
+    boolean isSettled() {
+        BlockHash head = ledger.head().hash();
+        return !imports.isUnderWay()
+                && !bestBranch.isHeld()
+                && !waitsForRoot
+                && bestBranch.tip().hash().equals(head)
+                && bestComplete.hash().equals(head);
+    }
+
+    /** Such a child has become the head. */
+    void extended(List<ChainChange> changes) {
+        bestComplete = headers.require(ledger.head().hash());
+        sync(changes);
+    }
+
     /** Moves the head towards the best branch as far as one call may; call again until nothing changes any more. */
     Outcome advance() {
         ChangeRecorder recorder = new ChangeRecorder(ledger.head());

@@ -60,6 +60,16 @@ final class HeaderIntake {
                 .orElseGet(() -> new HeaderOutcome.Accepted(added.size(), last.entry()));
     }
 
+    /** The update that {@link #accept} would commit for a new header; empty if it would not store the header. */
+    Optional<HeaderUpdate> stage(BlockHeader header, long nowMillis) {
+        List<BlockHeader> offered = List.of(header);
+        boolean isAccepted = validateAll(offered, nowMillis).isEmpty()
+                && !added.isEmpty()
+                && mayBeStored(update.require(header.parent()))
+                && consensus.admit(offered, update.batch()).isEmpty();
+        return isAccepted ? Optional.of(update) : Optional.empty();
+    }
+
     /** Validates what follows a branch that is not stored, and stores nothing. */
     HeaderOutcome extend(HeaderBranch branch, List<BlockHeader> offered, long nowMillis) {
         if (!branch.isFollowedBy(offered)) {

@@ -35,6 +35,7 @@ import dev.rensa.protocol.verdict.RejectionReason;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -71,6 +72,11 @@ final class Ledger {
 
     /** Odd while storage, cached accounts and head are inconsistent. Only the writer thread sets it. */
     private volatile long version;
+
+    /** The last valid block that was executed on the head's state. Writer thread only. */
+    private @Nullable Executed executed;
+
+    private record Executed(BlockHash block, StateOverlay changes) {}
 
     Ledger(
             Genesis genesis,
@@ -133,6 +139,7 @@ final class Ledger {
 
     /** The stored accounts were replaced by those that the head has. */
     void accountsReplaced() {
+        executed = null;
         state.forget();
     }
 
@@ -141,7 +148,7 @@ final class Ledger {
         long before = version;
         version = before + 1;
         headers.commit(update);
-        state.forget();
+        accountsReplaced();
         roots.restart(base.hash(), base.height(), imported);
         baseHeight = base.height();
         undoFrom = base.height() + 1;
@@ -266,12 +273,20 @@ final class Ledger {
 
     /** Applies a block on top of the head, or says which rule it breaks and changes nothing. */
     Optional<Rejection> connect(HeaderRecord record, Block block) {
-        StateOverlay changes = new StateOverlay(state);
-        Optional<Rejection> rejection = execute(block, changes);
+        return connect(headers.update(), record, block, () -> {});
+    }
+
+    /**
+     * The same in one write with other changes.
+     *
+     * @param whenStored runs after the write, before {@link #head} shows the block
+     */
+    Optional<Rejection> connect(HeaderUpdate update, HeaderRecord record, Block block, Runnable whenStored) {
+        Optional<Rejection> rejection = tryOut(block);
         if (rejection.isPresent()) {
             return rejection;
         }
-        HeaderUpdate update = headers.update();
+        StateOverlay changes = Objects.requireNonNull(executed).changes();
         update.replace(record.with(BlockState.CONNECTED, true));
         StorageBatch batch = update.batch();
         stagePositions(block, batch);
@@ -283,14 +298,10 @@ final class Ledger {
                         Records.height(block.height()),
                         block.hash().toBytes());
         long keptFrom = dropOldUndo(block.height(), batch);
-        moveHead(update, changes.changed(), record);
+        moveHead(update, changes.changed(), record, whenStored);
         undoFrom = keptFrom;
         requestStateRoot();
         return Optional.empty();
-    }
-
-    private Optional<Rejection> execute(Block block, StateOverlay changes) {
-        return checkStateRoot(block).or(() -> StateTransition.apply(block, genesis, changes));
     }
 
     /** R-H4: the state root commits to the accounts one interval earlier. */
@@ -306,9 +317,20 @@ final class Ledger {
                 "the block has state root " + block.header().stateRoot() + ", the accounts have " + stateRoot);
     }
 
-    /** Says which rule a block on top of the head breaks, as {@link #connect} would, and changes nothing. */
+    /**
+     * Says which rule a block on top of the head breaks, and stores nothing. The changes of a valid block are kept until
+     * another one is tried or the head moves, so that {@link #connect} does not execute it again.
+     */
     Optional<Rejection> tryOut(Block block) {
-        return execute(block, new StateOverlay(state));
+        if (executed != null && executed.block().equals(block.hash())) {
+            return Optional.empty();
+        }
+        StateOverlay changes = new StateOverlay(state);
+        Optional<Rejection> rejection = checkStateRoot(block).or(() -> StateTransition.apply(block, genesis, changes));
+        if (rejection.isEmpty()) {
+            executed = new Executed(block.hash(), changes);
+        }
+        return rejection;
     }
 
     /** Deletes a few undo records per block that no reorganisation can need, which limits their number. */
@@ -354,16 +376,18 @@ final class Ledger {
         Redemptions.stageDisconnected(block, state, storage, batch);
         ShopIssues.stageDisconnected(block, state, storage, batch);
         batch.delete(Column.UNDO, hash.toBytes()).delete(Column.CANONICAL, Records.height(block.height()));
-        moveHead(update, restored, headers.require(block.header().parent()));
+        moveHead(update, restored, headers.require(block.header().parent()), () -> {});
     }
 
-    private void moveHead(HeaderUpdate update, List<StateEntry> changed, HeaderRecord newHead) {
+    private void moveHead(HeaderUpdate update, List<StateEntry> changed, HeaderRecord newHead, Runnable whenStored) {
+        executed = null;
         StorageBatch batch = update.batch();
         BitSet buckets = state.stage(changed, batch);
         batch.put(Column.META, HEAD_KEY, newHead.hash().toBytes());
         long before = version;
         version = before + 1;
         headers.commit(update);
+        whenStored.run();
         state.stored(changed, buckets);
         head = newHead.entry().asHead();
         version = before + 2;

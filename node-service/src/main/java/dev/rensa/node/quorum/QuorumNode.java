@@ -49,8 +49,8 @@ import java.util.random.RandomGenerator;
  * <ol>
  *   <li>{@link QuorumRouter} gives the message to {@link ConsensusInbox}, which lets the {@link Validator} count it.
  *   <li>{@link #step} runs the validator, provided that the chain has the block of its newest final header.
- *   <li>The validator calls {@link #finalized}. The chain checks the header against the certificate, and connects the
- *       block.
+ *   <li>The validator calls {@link #finalized}. The chain checks the header against the certificate, and stores the
+ *       block with one write.
  *   <li>{@link #followChain} moves the validator to the new head. It does the same after a download from a peer.
  * </ol>
  */

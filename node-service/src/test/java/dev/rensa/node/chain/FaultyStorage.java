@@ -24,6 +24,8 @@ public final class FaultyStorage implements ChainStorage {
     private int commitsTooMany;
     private int largestBatch;
     private long storedCommits;
+    private long syncs;
+    private long stateReads;
 
     /** What undoes each commit since the last sync, oldest first; empty if all commits are durable at once. */
     private Optional<Deque<StorageBatch>> unsynced = Optional.empty();
@@ -99,6 +101,15 @@ public final class FaultyStorage implements ChainStorage {
         return storedCommits;
     }
 
+    public long syncs() {
+        return syncs;
+    }
+
+    /** How many entries of the state were read by their keys. */
+    public long stateReads() {
+        return stateReads;
+    }
+
     /** Changes of the largest batch since it was created or reset. */
     public int largestBatch() {
         return largestBatch;
@@ -128,6 +139,7 @@ public final class FaultyStorage implements ChainStorage {
 
     @Override
     public void sync() {
+        syncs++;
         unsynced.ifPresent(Deque::clear);
         disk.sync();
     }
@@ -144,11 +156,13 @@ public final class FaultyStorage implements ChainStorage {
 
     @Override
     public byte @Nullable [] get(Column column, byte[] key) {
+        stateReads += column == Column.ACCOUNTS ? 1 : 0;
         return disk.get(column, key);
     }
 
     @Override
     public List<byte @Nullable []> getAll(Column column, List<byte[]> keys) {
+        stateReads += column == Column.ACCOUNTS ? keys.size() : 0;
         return disk.getAll(column, keys);
     }
 

@@ -16,7 +16,7 @@ class KillAtEveryCommitTest {
 
         int kills = new KillStory(seed, BLOCKS).surviveKillsAtEveryCommit(InMemoryStorage::new);
 
-        // Some three a block; one on a side branch has fewer.
-        assertThat(kills).isGreaterThan(2 * BLOCKS);
+        // A block on the best tip has one commit, and any other has more.
+        assertThat(kills).isGreaterThan(BLOCKS);
     }
 }

@@ -203,9 +203,11 @@ class VotingRulesTest {
     @Test
     void shouldCompleteAFinalHeaderWithTheBlockThatItVotedFor() {
         Block block = scene.propose(scene.block(0, List.of(scene.peer.payment(node, Amount.ofMon(1)))));
-        // The write of the header is the last one that succeeds.
-        node.storage().failAfter(0, true);
-        scene.decide(slot, FINALIZE, block.hash());
+        // A header that a peer announces is stored before its body.
+        node.consensus().offer(List.of(scene.certificate(scene.statement(slot, FINALIZE, block.hash()))));
+        node.chain().acceptHeaders(List.of(block.header()), block.header().timestampMillis());
+        assertThat(node.hasAllBodies()).isFalse();
+        node.kill();
 
         node.start();
 
