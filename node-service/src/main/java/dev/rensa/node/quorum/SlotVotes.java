@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The votes of one slot, and what they decide. Writer thread only. */
 final class SlotVotes {
@@ -43,18 +44,24 @@ final class SlotVotes {
     /** Counts a valid vote, unless its validator has cast one of this kind. Returns whether it completes a quorum. */
     boolean add(Vote vote) {
         VoteKind kind = vote.statement().kind();
-        if (of(kind).putIfAbsent(vote.validator(), vote) == null
-                && !certificates.containsKey(kind)
-                && count(kind) >= validators.quorum()) {
-            List<Vote> equal = of(kind).values().stream()
-                    .filter(other -> other.statement().equals(vote.statement()))
-                    .toList();
-            if (equal.size() >= validators.quorum()) {
-                certificates.put(kind, Certificate.of(equal, validators));
-                return true;
-            }
+        Optional<Certificate> completed = completedBy(vote);
+        of(kind).putIfAbsent(vote.validator(), vote);
+        completed.ifPresent(certificate -> certificates.put(kind, certificate));
+        return completed.isPresent();
+    }
+
+    /** The new certificate that counting this vote would make. */
+    Optional<Certificate> completedBy(Vote vote) {
+        VoteKind kind = vote.statement().kind();
+        if (of(kind).containsKey(vote.validator())
+                || certificates.containsKey(kind)
+                || count(kind) + 1 < validators.quorum()) {
+            return Optional.empty();
         }
-        return false;
+        List<Vote> equal = Stream.concat(of(kind).values().stream(), Stream.of(vote))
+                .filter(other -> other.statement().equals(vote.statement()))
+                .toList();
+        return equal.size() >= validators.quorum() ? Optional.of(Certificate.of(equal, validators)) : Optional.empty();
     }
 
     /** Records a valid certificate. */

@@ -15,11 +15,13 @@ import dev.rensa.protocol.quorum.Vote;
 import dev.rensa.protocol.quorum.VoteKind;
 import dev.rensa.protocol.quorum.VoteStatement;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Decides when this validator proposes a block and which votes it casts (docs/internals/protocol.md §11). {@link #step}
@@ -297,7 +299,7 @@ final class Validator {
     private boolean vote() {
         List<Vote> cast = new ArrayList<>();
         slots().notarized().forEach((slot, block) -> {
-            if (!isOnlySkipped(slot) && mayEnd(slot) && candidates.contains(block)) {
+            if (mayFinalize(slot, block)) {
                 cast.add(sign(slot, VoteKind.FINALIZE, block));
             }
         });
@@ -306,24 +308,43 @@ final class Validator {
         Optional<BlockHash> proposal = own.has(slot, VoteKind.NOTARIZE) || isOnlySkipped(slot)
                 ? Optional.empty()
                 : isLeader ? ownProposal() : leadersProposal();
-        proposal.ifPresent(hash -> cast.add(sign(slot, VoteKind.NOTARIZE, hash)));
+        Optional<Vote> notarize = proposal.map(hash -> sign(slot, VoteKind.NOTARIZE, hash));
+        notarize.ifPresent(cast::add);
+        // If its own vote completes the quorum, the vote to finalize shares the write and the sync.
+        Optional<Certificate> completed = notarize.flatMap(slots().at(slot)::completedBy);
         if (mayEnd(slot) && isOverdue()) {
             cast.add(sign(slot, VoteKind.SKIP, BlockHash.ZERO));
+        } else if (completed.isPresent() && mayFinalize(slot, proposal.orElseThrow())) {
+            cast.add(sign(slot, VoteKind.FINALIZE, proposal.orElseThrow()));
         }
         if (cast.isEmpty()) {
             return false;
         }
-        Optional<Block> block = proposal.flatMap(candidates::find).map(candidate -> candidate.block);
-        List<Block> others = candidates.blocks().stream()
-                .filter(other -> !proposal.equals(Optional.of(other.hash())))
-                .toList();
-        own.add(cast, slots().certificatesFrom(slots().finalSlot() + 1), block, others);
+        store(cast, completed, proposal);
         if (isLeader) {
-            block.ifPresent(node::propose);
+            proposal.flatMap(candidates::find).ifPresent(candidate -> node.propose(candidate.block));
         }
         node.broadcast(new QuorumMessage.Votes(cast));
         cast.forEach(tally::count);
         return true;
+    }
+
+    /** Makes votes durable, with the certificates that permit them and the blocks that can become final. */
+    private void store(List<Vote> cast, Optional<Certificate> completed, Optional<BlockHash> proposal) {
+        List<Certificate> certificates = Stream.concat(
+                        slots().certificatesFrom(slots().finalSlot() + 1).stream(), completed.stream())
+                .sorted(Comparator.comparingLong(each -> each.statement().slot()))
+                .toList();
+        Optional<Block> block = proposal.flatMap(candidates::find).map(candidate -> candidate.block);
+        List<Block> others = candidates.blocks().stream()
+                .filter(other -> !proposal.equals(Optional.of(other.hash())))
+                .toList();
+        own.add(cast, certificates, block, others);
+    }
+
+    /** Whether this validator votes to finalize a block that a quorum has notarized in a slot. */
+    private boolean mayFinalize(long slot, BlockHash block) {
+        return !isOnlySkipped(slot) && mayEnd(slot) && candidates.contains(block);
     }
 
     /** Whether this validator casts no vote for a block in a slot. */

@@ -7,9 +7,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rensa.node.chain.FaultyStorage;
 import dev.rensa.node.chain.StoreAudit;
+import dev.rensa.node.quorum.ConsensusMessages;
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.money.Amount;
+import dev.rensa.protocol.quorum.Certificate;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -72,6 +74,66 @@ class BlockCostTest {
         scene.decide(slot + 1, FINALIZE, scene.propose(paying(20)).hash());
 
         assertThat(balance()).isEqualTo(before.plus(Amount.ofMon(20)));
+    }
+
+    @Test
+    void shouldShareOneSyncAndOneMessageIfItsVoteCompletesTheQuorum() {
+        Block block = notarizedByAnother();
+        long syncs = disk.syncs();
+
+        scene.propose(block);
+
+        assertThat(disk.syncs()).isEqualTo(syncs + 1);
+        assertThat(scene.peer.takeHeard().stream().map(ConsensusMessages::votesIn))
+                .filteredOn(votes -> !votes.isEmpty())
+                .singleElement()
+                .satisfies(votes -> assertThat(votes)
+                        .extracting(vote -> vote.statement().kind())
+                        .containsExactly(NOTARIZE, FINALIZE));
+    }
+
+    @Test
+    void shouldStoreTheCertificateThatItsVoteCompletes() {
+        Block block = scene.propose(notarizedByAnother());
+
+        scene.restartAfterPowerFailure();
+
+        assertThat(scene.certificatesFor(slot))
+                .extracting(Certificate::statement)
+                .contains(scene.statement(slot, NOTARIZE, block.hash()));
+    }
+
+    @Test
+    void shouldSendNeitherVoteIfTheirWriteFails() {
+        Block block = notarizedByAnother();
+        disk.failAfter(0, false);
+
+        scene.propose(block);
+
+        assertThat(scene.hasVoted(slot, NOTARIZE, block.hash())).isFalse();
+        assertThat(scene.hasVoted(slot, FINALIZE, block.hash())).isFalse();
+    }
+
+    @Test
+    void shouldNotFinalizeOnAVoteForAnotherBlock() {
+        notarizedByAnother();
+
+        Block block = scene.propose(paying(20));
+
+        assertThat(scene.hasVoted(slot, NOTARIZE, block.hash())).isTrue();
+        assertThat(scene.hasVoted(slot, FINALIZE, block.hash())).isFalse();
+    }
+
+    /** With the leader's vote, the block lacks only that of the node. */
+    private Block notarizedByAnother() {
+        Block block = paying(1);
+        ScriptedValidator other = scene.others.stream()
+                .filter(validator -> !validator.equals(scene.leader()))
+                .findFirst()
+                .orElseThrow();
+        scene.tell(other, ConsensusMessages.votes(other.sign(scene.statement(slot, NOTARIZE, block.hash()))));
+        scene.peer.takeHeard();
+        return block;
     }
 
     private Block paying(long mon) {

@@ -51,6 +51,7 @@ class ConsensusMutantsTest {
     private static final List<Class<?>> TESTS = List.of(
             BaseProofTest.class,
             VotingRulesTest.class,
+            BlockCostTest.class,
             HostilePeerTest.class,
             VotingPermitTest.class,
             AttendanceTest.class,
