@@ -60,6 +60,7 @@ public final class TransactionIntake {
      */
     public void offerAside(List<Transaction> transactions, Consumer<List<Admission>> whenDone) {
         checks.check(
+                transactions.stream().mapToLong(Transaction::size).sum(),
                 () -> precheck(transactions),
                 Prechecked::unchecked,
                 (prechecked, valid) -> answer(transactions, prechecked, valid, whenDone));

@@ -90,6 +90,7 @@ final class ProposalRules {
     /** See {@link ValidatorHost#judge}. */
     void judge(Block block, Consumer<Optional<Rejection>> whenDone) {
         checks.check(
+                block.transactionBytes(),
                 () -> chain.prepare(block),
                 prepared -> prepared instanceof PreparedBlock.Valid(CheckedBlock checked)
                         ? checked.block().transactions().stream()

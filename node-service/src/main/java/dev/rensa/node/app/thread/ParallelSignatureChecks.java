@@ -15,6 +15,7 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -24,7 +25,7 @@ import org.jboss.logging.Logger;
 /**
  * Checks signatures on all cores. Blocks have priority over single transactions, and recently checked signatures are
  * skipped. When the queue is full, the caller checks a part itself. This slows the writer and its producers down to the
- * speed of the cores.
+ * speed of the cores. A writer with nothing else to do checks a few transactions itself, which saves two wake-ups.
  */
 public final class ParallelSignatureChecks implements SignatureChecks, AutoCloseable {
 
@@ -33,6 +34,9 @@ public final class ParallelSignatureChecks implements SignatureChecks, AutoClose
 
     /** A short list is shared among the cores too, because clients wait for it. */
     private static final int MIN_CHUNK = 8;
+
+    /** About six transfers, or a third of a millisecond. */
+    private static final int FEW_BYTES = 1_024;
 
     /** 524,288 transactions: a few seconds of work, and more than blocks and submissions bring at once. */
     private static final int MAX_WAITING_CHUNKS = 8_192;
@@ -50,6 +54,7 @@ public final class ParallelSignatureChecks implements SignatureChecks, AutoClose
 
     private final Predicate<Transaction> signatureHolds;
     private final Executor writer;
+    private final BooleanSupplier hasSpareTime;
     private final ThreadPoolExecutor workers;
     private final VerifiedIds verified = new VerifiedIds();
 
@@ -61,16 +66,19 @@ public final class ParallelSignatureChecks implements SignatureChecks, AutoClose
 
     private final Queue<Runnable> ofTransactions = new ConcurrentLinkedQueue<>();
 
-    public ParallelSignatureChecks(BlockHash network, Executor writer) {
+    public ParallelSignatureChecks(BlockHash network, WriterThread writer) {
         this(
                 transaction -> transaction.isSignedFor(network, VERIFIER.get()),
                 writer,
+                writer::hasSpareTime,
                 Runtime.getRuntime().availableProcessors());
     }
 
-    ParallelSignatureChecks(Predicate<Transaction> signatureHolds, Executor writer, int threads) {
+    ParallelSignatureChecks(
+            Predicate<Transaction> signatureHolds, Executor writer, BooleanSupplier hasSpareTime, int threads) {
         this.signatureHolds = signatureHolds;
         this.writer = writer;
+        this.hasSpareTime = hasSpareTime;
         this.workers = new ThreadPoolExecutor(
                 threads,
                 threads,
@@ -84,27 +92,51 @@ public final class ParallelSignatureChecks implements SignatureChecks, AutoClose
     @Override
     public void check(List<Transaction> transactions, Consumer<boolean[]> whenDone) {
         singlesNanos = System.nanoTime();
-        share(chunksOf(transactions, whenDone), ofTransactions);
+        List<Runnable> chunks = chunksOf(transactions, whenDone);
+        if (isForWriter(transactions.stream().mapToLong(Transaction::size).sum())) {
+            chunks.forEach(Runnable::run);
+        } else {
+            share(chunks, ofTransactions);
+        }
     }
 
     @Override
     public <T> void check(
             Supplier<T> preparing, Function<T, List<Transaction>> signed, BiConsumer<T, boolean[]> whenDone) {
-        ofBlocks.add(() -> {
-            T prepared;
-            List<Transaction> transactions;
-            try {
-                prepared = preparing.get();
-                transactions = signed.apply(prepared);
-            } catch (RuntimeException | Error e) {
-                fail("blocks cannot be checked", e);
-                return;
-            }
-            List<Runnable> chunks = chunksOf(transactions, valid -> whenDone.accept(prepared, valid));
-            share(chunks.subList(1, chunks.size()), ofBlocks);
-            chunks.getFirst().run();
-        });
-        workers.execute(this::runNext);
+        share(List.of(() -> prepareAndCheck(preparing, signed, whenDone)), ofBlocks);
+    }
+
+    @Override
+    public <T> void check(
+            long bytes,
+            Supplier<T> preparing,
+            Function<T, List<Transaction>> signed,
+            BiConsumer<T, boolean[]> whenDone) {
+        if (isForWriter(bytes)) {
+            prepareAndCheck(preparing, signed, whenDone);
+        } else {
+            check(preparing, signed, whenDone);
+        }
+    }
+
+    private boolean isForWriter(long bytes) {
+        return bytes <= FEW_BYTES && hasSpareTime.getAsBoolean();
+    }
+
+    private <T> void prepareAndCheck(
+            Supplier<T> preparing, Function<T, List<Transaction>> signed, BiConsumer<T, boolean[]> whenDone) {
+        T prepared;
+        List<Transaction> transactions;
+        try {
+            prepared = preparing.get();
+            transactions = signed.apply(prepared);
+        } catch (RuntimeException | Error e) {
+            fail("blocks cannot be checked", e);
+            return;
+        }
+        List<Runnable> chunks = chunksOf(transactions, valid -> whenDone.accept(prepared, valid));
+        share(chunks.subList(1, chunks.size()), ofBlocks);
+        chunks.getFirst().run();
     }
 
     private void share(List<Runnable> chunks, Queue<Runnable> lane) {

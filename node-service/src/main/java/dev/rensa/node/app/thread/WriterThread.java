@@ -184,6 +184,11 @@ public final class WriterThread implements Executor, Timers {
         return began == 0 ? 0 : TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - began);
     }
 
+    /** Whether the caller is the writer, and no task of another thread waits. */
+    boolean hasSpareTime() {
+        return thread.equals(Thread.currentThread()) && waiting.isEmpty();
+    }
+
     /** Whether it takes tasks. From any thread. */
     public boolean isRunning() {
         return !stopped && thread.isAlive();

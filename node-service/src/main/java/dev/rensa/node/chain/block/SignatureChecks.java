@@ -25,4 +25,13 @@ public interface SignatureChecks {
      * @param whenDone called once, on the writer thread and never within this call, with one answer per transaction
      */
     <T> void check(Supplier<T> preparing, Function<T, List<Transaction>> signed, BiConsumer<T, boolean[]> whenDone);
+
+    /** The same for transactions of a known size. The writer may prepare and check a few bytes itself. */
+    default <T> void check(
+            long bytes,
+            Supplier<T> preparing,
+            Function<T, List<Transaction>> signed,
+            BiConsumer<T, boolean[]> whenDone) {
+        check(preparing, signed, whenDone);
+    }
 }

@@ -14,6 +14,8 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ParallelSignatureChecksTest {
 
@@ -24,7 +26,7 @@ class ParallelSignatureChecksTest {
         List<Transaction> transactions = transfers(0, 200);
         List<Boolean> answers = new ArrayList<>();
         try (ParallelSignatureChecks checks =
-                new ParallelSignatureChecks(transaction -> transaction.nonce() % 3 != 0, writer::add, 2)) {
+                new ParallelSignatureChecks(transaction -> transaction.nonce() % 3 != 0, writer::add, () -> false, 2)) {
             checks.check(transactions, valid -> {
                 for (boolean one : valid) {
                     answers.add(one);
@@ -50,6 +52,7 @@ class ParallelSignatureChecksTest {
                     return order.add(transaction.nonce());
                 },
                 writer::add,
+                () -> false,
                 1)) {
             checks.check(transfers(0, 1), valid -> done.add("under way"));
             checks.check(transfers(1, 1_000), valid -> done.add("transactions"));
@@ -77,6 +80,7 @@ class ParallelSignatureChecksTest {
                     return transaction.nonce() != 7;
                 },
                 writer::add,
+                () -> false,
                 2)) {
             checks.check(transactions, valid -> {});
             runWriter();
@@ -91,6 +95,29 @@ class ParallelSignatureChecksTest {
         assertThat(answer[7]).isFalse();
         answer[7] = true;
         assertThat(answer).isEqualTo(filled(answer.length));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, true, 2", "1, false, 0", "50, true, 0"})
+    void shouldLeaveOnlyFewTransactionsToAnIdleWriter(int count, boolean isIdle, int byWriter) throws Exception {
+        List<Thread> checkers = Collections.synchronizedList(new ArrayList<>());
+        List<Transaction> block = transfers(count, count);
+        long bytes = block.stream().mapToLong(Transaction::size).sum();
+        List<String> done = new ArrayList<>();
+        try (ParallelSignatureChecks checks =
+                new ParallelSignatureChecks(_ -> checkers.add(Thread.currentThread()), writer::add, () -> isIdle, 2)) {
+            checks.check(transfers(0, count), _ -> done.add("transactions"));
+            checks.check(bytes, () -> block, all -> all, (_, _) -> done.add("block"));
+            assertThat(done).isEmpty();
+            runWriter();
+            runWriter();
+        }
+
+        assertThat(done).containsExactlyInAnyOrder("transactions", "block");
+        assertThat(checkers)
+                .hasSize(2 * count)
+                .filteredOn(Thread.currentThread()::equals)
+                .hasSize(byWriter);
     }
 
     private static boolean[] filled(int length) {
