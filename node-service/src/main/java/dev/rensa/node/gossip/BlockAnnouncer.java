@@ -4,6 +4,7 @@ import dev.rensa.node.chain.ChainView;
 import dev.rensa.node.chain.block.ChainHead;
 import dev.rensa.node.peer.link.PeerLink;
 import dev.rensa.node.peer.link.Timers;
+import dev.rensa.node.peer.link.WakeUps;
 import dev.rensa.node.peer.message.Message;
 import dev.rensa.node.peer.message.NodeKey;
 import dev.rensa.protocol.block.Block;
@@ -116,9 +117,7 @@ public final class BlockAnnouncer {
     /** Announces the tip to the peers whose last announcement was delayed or could not be sent. */
     public void announceToAll() {
         ChainHead head = chain.head();
-        for (PeerState state : peers.values()) {
-            announce(state, head);
-        }
+        WakeUps.together(() -> peers.values().forEach(state -> announce(state, head)));
     }
 
     private void announce(PeerState state, ChainHead head) {

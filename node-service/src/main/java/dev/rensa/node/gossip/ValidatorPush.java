@@ -2,6 +2,7 @@ package dev.rensa.node.gossip;
 
 import dev.rensa.node.gossip.RelayListener.TransactionEvent;
 import dev.rensa.node.peer.link.Timers;
+import dev.rensa.node.peer.link.WakeUps;
 import dev.rensa.node.peer.message.Message;
 import dev.rensa.node.peer.message.MessageLimits;
 import dev.rensa.protocol.crypto.PublicKey;
@@ -160,14 +161,16 @@ final class ValidatorPush {
             return;
         }
         timer.cancel();
-        unsent.forEach((peer, batch) -> {
-            if (peer.link().send(new Message.PushedTransactions(batch.transactions))) {
-                listener.transactionsRelayed(TransactionEvent.SENT, batch.transactions.size());
-            }
-        });
+        WakeUps.together(() -> unsent.forEach(this::send));
         sentMillis = clock.millis();
         unsent.clear();
         unsentBytes = 0;
+    }
+
+    private void send(RelayPeer peer, Batch batch) {
+        if (peer.link().send(new Message.PushedTransactions(batch.transactions))) {
+            listener.transactionsRelayed(TransactionEvent.SENT, batch.transactions.size());
+        }
     }
 
     private void postpone(Transaction transaction, PublicKey sender) {

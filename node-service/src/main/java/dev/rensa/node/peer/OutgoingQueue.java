@@ -1,11 +1,15 @@
 package dev.rensa.node.peer;
 
 import dev.rensa.node.peer.link.LinkWatch;
+import dev.rensa.node.peer.link.WakeUps;
 import dev.rensa.node.peer.message.FrameType;
+import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandlerContext;
-import io.vertx.core.buffer.Buffer;
 import io.vertx.core.net.NetSocket;
 import io.vertx.core.net.impl.NetSocketInternal;
+import java.nio.ByteBuffer;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 
@@ -22,20 +26,25 @@ final class OutgoingQueue {
     private static final int PIECE_BYTES = 64 * 1024;
 
     private final LinkWatch watch;
-    private final NetSocket socket;
+    private final ChannelHandlerContext channel;
     private final long maximumBytes;
     private final SendBudget budget;
     private final Traffic traffic;
     private final LongSupplier nanoTime;
 
-    /** Held while a frame's pieces are handed to the socket, which keeps the order in which it is called. */
-    private final Object writing = new Object();
+    /** Frames that the event loop has not taken yet. {@link #maximumBytes} bounds them. */
+    private final Queue<Frame> unwritten = new ConcurrentLinkedQueue<>();
+
+    /** One object, so that {@link WakeUps} recognises repeated requests. */
+    private final Runnable writing = this::writeAll;
 
     private final AtomicLong queuedBytes = new AtomicLong();
     private final AtomicLong sentBytes = new AtomicLong();
 
     /** When the peer last read something, or the queue began to fill. */
     private volatile long progressNanos;
+
+    private record Frame(ByteBuffer bytes, Runnable afterwards) {}
 
     OutgoingQueue(
             NetSocket socket,
@@ -45,7 +54,7 @@ final class OutgoingQueue {
             LongSupplier nanoTime,
             LinkWatch watch) {
         this.watch = watch;
-        this.socket = socket;
+        this.channel = ((NetSocketInternal) socket).channelHandlerContext();
         this.budget = budget;
         this.traffic = traffic;
         this.maximumBytes = maximumBytes;
@@ -82,27 +91,38 @@ final class OutgoingQueue {
             progressNanos = nanoTime.getAsLong();
         }
         watch.sent(FrameType.ofNumber(frame[Integer.BYTES] & 0xff), frame.length);
-        write(frame, afterwards);
+        unwritten.add(new Frame(ByteBuffer.wrap(frame), afterwards));
+        if (channel.executor().inEventLoop()) {
+            writeAll();
+        } else {
+            WakeUps.request(channel.executor(), writing);
+        }
         return true;
     }
 
-    private void write(byte[] frame, Runnable afterwards) {
-        Buffer whole = Buffer.buffer(frame);
-        synchronized (writing) {
-            for (int from = 0; from < frame.length; from += PIECE_BYTES) {
-                int to = Math.min(frame.length, from + PIECE_BYTES);
-                int bytes = to - from;
-                boolean last = to == frame.length;
-                socket.write(whole.slice(from, to)).onComplete(written -> {
-                    ended(bytes, written.succeeded());
-                    if (last && written.succeeded()) {
-                        traffic.sent(frame);
-                    }
-                    if (last) {
-                        afterwards.run();
-                    }
-                });
+    /** Runs on the event loop. With one flush, short frames share a TLS record and a system call. */
+    private void writeAll() {
+        if (!unwritten.isEmpty()) {
+            for (Frame next = unwritten.poll(); next != null; next = unwritten.poll()) {
+                write(next.bytes().array(), next.afterwards());
             }
+            channel.flush();
+        }
+    }
+
+    private void write(byte[] frame, Runnable afterwards) {
+        for (int from = 0; from < frame.length; from += PIECE_BYTES) {
+            int bytes = Math.min(PIECE_BYTES, frame.length - from);
+            boolean last = from + bytes == frame.length;
+            channel.write(Unpooled.wrappedBuffer(frame, from, bytes)).addListener(written -> {
+                ended(bytes, written.isSuccess());
+                if (last && written.isSuccess()) {
+                    traffic.sent(frame);
+                }
+                if (last) {
+                    afterwards.run();
+                }
+            });
         }
     }
 
@@ -120,11 +140,7 @@ final class OutgoingQueue {
      * read.
      */
     void abandon() {
-        ChannelHandlerContext first = ((NetSocketInternal) socket)
-                .channelHandlerContext()
-                .channel()
-                .pipeline()
-                .firstContext();
+        ChannelHandlerContext first = channel.pipeline().firstContext();
         // There is none once the socket is closed.
         if (first != null) {
             var _ = first.close();

@@ -3,6 +3,7 @@ package dev.rensa.node.peer;
 import dev.rensa.node.peer.link.LinkWatch;
 import dev.rensa.node.peer.link.PeerInfo;
 import dev.rensa.node.peer.link.PeerLink;
+import dev.rensa.node.peer.link.WakeUps;
 import dev.rensa.node.peer.message.FrameType;
 import dev.rensa.node.peer.message.Frames;
 import dev.rensa.node.peer.message.Hello;
@@ -217,7 +218,8 @@ final class PeerConnection implements PeerLink, MessageDelivery.Receiver {
         heartbeat.heard();
         countIn(buffer.length());
         if (!closeReason.hasBegun()) {
-            inboundFrames.append(buffer.getBytes());
+            WakeUps.together(
+                    () -> inboundFrames.append(buffer.getBytes()), task -> context.runOnContext(_ -> task.run()));
         }
     }
 

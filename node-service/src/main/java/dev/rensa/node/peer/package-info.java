@@ -18,6 +18,10 @@
 /// no Vert.x context. Asking Vert.x for a context at that point returns another event loop, and two threads
 /// would change the state of one connection. TLS is therefore started on the connection's own context.
 ///
+/// **Messages that are ready together leave together.** They share one task of the event loop, one TLS record and one
+/// system call, and they wake the receiver's writer once. A sender marks them with `WakeUps.together`. No message waits
+/// for a timer, or for the rest of the writer's task, which may be a sync.
+///
 /// **Limits apply to all peers together.** A generous limit per peer, times 64 peers, exceeds any small heap.
 /// Long frames reserve their whole length in one common budget before they are read, so a frame that has begun
 /// can always be completed. Responses wait for space in a second budget, and token buckets limit what a peer

@@ -3,6 +3,7 @@ package dev.rensa.node.quorum;
 import dev.rensa.node.chain.ChainView;
 import dev.rensa.node.peer.link.PeerInfo;
 import dev.rensa.node.peer.link.PeerLink;
+import dev.rensa.node.peer.link.WakeUps;
 import dev.rensa.node.peer.message.Message;
 import dev.rensa.node.quorum.finality.VotingConsensus;
 import dev.rensa.protocol.crypto.BlockHash;
@@ -81,7 +82,8 @@ final class QuorumPeers {
     void sendPostponedTips(long nowMillis) {
         if (nowMillis >= nextTipsMillis) {
             nextTipsMillis = nowMillis + TIP_PAUSE_MILLIS;
-            List.copyOf(peers.values()).forEach(peer -> peer.certified().sendPostponedTip());
+            WakeUps.together(() ->
+                    List.copyOf(peers.values()).forEach(peer -> peer.certified().sendPostponedTip()));
         }
     }
 

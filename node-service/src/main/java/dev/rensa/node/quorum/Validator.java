@@ -1,5 +1,6 @@
 package dev.rensa.node.quorum;
 
+import dev.rensa.node.peer.link.WakeUps;
 import dev.rensa.node.quorum.Candidates.Candidate;
 import dev.rensa.node.quorum.Candidates.Verdict;
 import dev.rensa.node.quorum.finality.EpochState;
@@ -321,10 +322,12 @@ final class Validator {
             return false;
         }
         store(cast, completed, proposal);
-        if (isLeader) {
-            proposal.flatMap(candidates::find).ifPresent(candidate -> node.propose(candidate.block));
-        }
-        node.broadcast(new QuorumMessage.Votes(cast));
+        WakeUps.together(() -> {
+            if (isLeader) {
+                proposal.flatMap(candidates::find).ifPresent(candidate -> node.propose(candidate.block));
+            }
+            node.broadcast(new QuorumMessage.Votes(cast));
+        });
         cast.forEach(tally::count);
         return true;
     }

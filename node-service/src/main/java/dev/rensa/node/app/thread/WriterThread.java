@@ -2,6 +2,7 @@ package dev.rensa.node.app.thread;
 
 import dev.rensa.node.chain.storage.StorageException;
 import dev.rensa.node.peer.link.Timers;
+import dev.rensa.node.peer.link.WakeUps;
 import dev.rensa.service.limit.RateLimitedLog;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -19,6 +20,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jboss.logging.Logger;
@@ -59,6 +61,7 @@ public final class WriterThread implements Executor, Timers {
 
     private final AtomicLong timersSet = new AtomicLong();
     private final Thread thread;
+    private final Runnable unpark;
     private final Consumer<Throwable> onFailure;
 
     /** The final task; null until the node stops. */
@@ -84,6 +87,7 @@ public final class WriterThread implements Executor, Timers {
     public WriterThread(Consumer<Throwable> onFailure) {
         this.onFailure = onFailure;
         this.thread = Thread.ofPlatform().name("rensa-writer").daemon().unstarted(this::run);
+        this.unpark = () -> LockSupport.unpark(thread);
     }
 
     public void start() {
@@ -109,7 +113,9 @@ public final class WriterThread implements Executor, Timers {
                 if (stopped) {
                     throw new RejectedExecutionException("the node is stopping");
                 }
+                unpark.run();
             }
+            WakeUps.request(Runnable::run, unpark);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new RejectedExecutionException("interrupted while the writer's queue was full", e);
@@ -128,7 +134,9 @@ public final class WriterThread implements Executor, Timers {
         if (thread.equals(Thread.currentThread())) {
             return own.add(task);
         }
-        return waiting.size() < MAX_OFFERED && waiting.offer(task);
+        boolean isTaken = waiting.size() < MAX_OFFERED && waiting.offer(task);
+        unpark.run();
+        return isTaken;
     }
 
     /** Runs a task on the writer and hands its result over. */
@@ -231,6 +239,7 @@ public final class WriterThread implements Executor, Timers {
     /** If the queue is full, the writer is not idle. */
     private void wake() {
         waiting.offer(() -> {});
+        unpark.run();
     }
 
     /** Due timers join the end of the queue, so that a timeout does not overtake the answer that has arrived. */
@@ -240,7 +249,10 @@ public final class WriterThread implements Executor, Timers {
             Map.Entry<Deadline, Runnable> first = delayed.firstEntry();
             long leftNanos = first == null ? Long.MAX_VALUE : first.getKey().nanos() - System.nanoTime();
             if (first == null || leftNanos > 0) {
-                task = waiting.poll(leftNanos, TimeUnit.NANOSECONDS);
+                task = waiting.poll();
+                if (task == null) {
+                    sleep(leftNanos);
+                }
             } else if (waiting.offer(first.getValue())) {
                 delayed.remove(first.getKey());
             } else {
@@ -250,6 +262,14 @@ public final class WriterThread implements Executor, Timers {
             }
         }
         return task;
+    }
+
+    /** The writer does not wait inside the queue, because each new task would then wake it at once. */
+    private void sleep(long nanos) throws InterruptedException {
+        LockSupport.parkNanos(this, nanos);
+        if (Thread.interrupted()) {
+            throw new InterruptedException();
+        }
     }
 
     private void run() {

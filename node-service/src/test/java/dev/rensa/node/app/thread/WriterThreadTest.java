@@ -3,6 +3,7 @@ package dev.rensa.node.app.thread;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rensa.fixture.Patience;
+import dev.rensa.node.peer.link.WakeUps;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -126,6 +127,21 @@ class WriterThreadTest {
         CountDownLatch ran = new CountDownLatch(1);
 
         writer.after(1, ran::countDown);
+
+        assertThat(ran.await(Patience.SECONDS, TimeUnit.SECONDS)).isTrue();
+    }
+
+    @Test
+    void shouldWakeForTasksThatCameTogether() throws Exception {
+        CountDownLatch ran = new CountDownLatch(2);
+        Thread thread =
+                writer.call(Thread::currentThread).toCompletableFuture().get(Patience.SECONDS, TimeUnit.SECONDS);
+        Patience.until("the writer sleeps", () -> thread.getState() == Thread.State.TIMED_WAITING);
+
+        WakeUps.together(() -> {
+            writer.execute(ran::countDown);
+            writer.execute(ran::countDown);
+        });
 
         assertThat(ran.await(Patience.SECONDS, TimeUnit.SECONDS)).isTrue();
     }
