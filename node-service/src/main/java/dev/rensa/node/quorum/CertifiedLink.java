@@ -7,7 +7,9 @@ import dev.rensa.node.quorum.finality.VotingConsensus;
 import dev.rensa.protocol.block.BlockHeader;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.quorum.Certificate;
+import dev.rensa.protocol.quorum.Proposal;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -20,6 +22,7 @@ final class CertifiedLink extends ForwardingLink {
     private final IntSupplier rules;
     private final int knownRules;
     private BlockHash notUrgent = BlockHash.ZERO;
+    private BlockHash theirTip = BlockHash.ZERO;
     private Message.@Nullable AnnounceTip postponed;
 
     /**
@@ -51,6 +54,17 @@ final class CertifiedLink extends ForwardingLink {
         };
     }
 
+    /** The peer says that this final block is its tip. A false claim harms only the peer. */
+    void announced(BlockHash tip) {
+        theirTip = tip;
+    }
+
+    /** Whether the certificate of a header can tell the peer something. One of a later slot also ends that slot. */
+    boolean lacks(Certificate certificate, BlockHeader header) {
+        return !certificate.statement().block().equals(theirTip)
+                || certificate.statement().slot() != Proposal.of(header).slot();
+    }
+
     /** Lets the announcement of this block wait for {@link #sendPostponedTip}. A later tip replaces it. */
     void postponeTip(BlockHash block) {
         notUrgent = block;
@@ -58,20 +72,25 @@ final class CertifiedLink extends ForwardingLink {
 
     void sendPostponedTip() {
         Message.AnnounceTip tip = postponed;
-        if (tip != null && sendProven(List.of(tip.header()), tip)) {
+        if (tip != null && sendWithProof(tip.header(), tip)) {
             postponed = null;
         }
     }
 
     private boolean sendTip(Message.AnnounceTip tip, Message message) {
         postponed = tip.header().hash().equals(notUrgent) ? tip : null;
-        return postponed != null || sendProven(List.of(tip.header()), message);
+        return postponed != null || sendWithProof(tip.header(), message);
+    }
+
+    private boolean sendWithProof(BlockHeader tip, Message message) {
+        Optional<Certificate> proof = consensus.certificate(tip.hash()).filter(it -> lacks(it, tip));
+        return sendAfter(proof.stream().toList(), message);
     }
 
     /** The last header of a response needs a certificate, so the response ends at the last certified header. */
     private boolean sendHeaders(List<BlockHeader> headers) {
         List<BlockHeader> proven = consensus.provenPart(upToSwitch(headers));
-        return sendProven(proven, new Message.Headers(proven));
+        return sendAfter(consensus.certificatesFor(proven), new Message.Headers(proven));
     }
 
     /** P-22: the peer would take a seal for a ballot, so it gets no more of later rules than it needs to stop. */
@@ -86,8 +105,7 @@ final class CertifiedLink extends ForwardingLink {
         return headers;
     }
 
-    private boolean sendProven(List<BlockHeader> headers, Message message) {
-        List<Certificate> certificates = consensus.certificatesFor(headers);
+    private boolean sendAfter(List<Certificate> certificates, Message message) {
         return (certificates.isEmpty() || link.send(new QuorumMessage.Certificates(certificates).toMessage()))
                 && link.send(message);
     }

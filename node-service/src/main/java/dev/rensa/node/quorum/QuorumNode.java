@@ -468,12 +468,11 @@ public final class QuorumNode implements PeerEvents, ValidatorHost {
     private void sendProposal(Block block, List<PeerLink> links) {
         relay.flushToValidators();
         // Validators need the proof that the parent is final before they can validate the block.
-        Optional<Message> proof = consensus
-                .certificate(block.header().parent())
-                .map(certificate -> new QuorumMessage.Certificates(List.of(certificate)).toMessage());
+        BlockHeader parent = chain.head().header();
+        Optional<Certificate> proof = consensus.certificate(block.header().parent());
         Message compact = proposals.compact(block, chain.head());
         for (PeerLink link : links) {
-            proof.ifPresent(link::send);
+            proof.ifPresent(certificate -> peers.prove(link, parent, certificate));
             link.send(compact);
         }
     }
@@ -486,9 +485,11 @@ public final class QuorumNode implements PeerEvents, ValidatorHost {
     @Override
     public void finalized(Block block, Certificate certificate) {
         long slot = certificate.statement().slot();
-        if (ownVotes.has(slot, VoteKind.FINALIZE)) {
-            peers.postponeTip(block.hash(), validator.slots().at(slot));
-        }
+        // Without this validator's vote, the others may lack a quorum.
+        Optional<QuorumMessage> proof = ownVotes.has(slot, VoteKind.FINALIZE)
+                ? Optional.empty()
+                : Optional.of(new QuorumMessage.Certificates(List.of(certificate)));
+        peers.postponeTip(block.hash(), validator.slots().at(slot), proof);
         consensus.offerCounted(certificate);
         onFinalBlock.accept(block);
         followChain();

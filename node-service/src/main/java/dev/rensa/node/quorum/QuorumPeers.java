@@ -6,8 +6,10 @@ import dev.rensa.node.peer.link.PeerLink;
 import dev.rensa.node.peer.link.WakeUps;
 import dev.rensa.node.peer.message.Message;
 import dev.rensa.node.quorum.finality.VotingConsensus;
+import dev.rensa.protocol.block.BlockHeader;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.protocol.quorum.Certificate;
 import dev.rensa.protocol.verdict.Rejection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -69,13 +71,27 @@ final class QuorumPeers {
         validators().forEach(link -> link.send(message));
     }
 
-    /** P-29: validators that voted for a block have it, and normally get the same votes as this node. */
-    void postponeTip(BlockHash block, SlotVotes votes) {
-        peers.forEach((link, peer) -> {
+    /**
+     * P-29: validators that voted for a block have it, so they need at most its certificate.
+     *
+     * @param proof empty if they normally get the same votes as this node
+     */
+    void postponeTip(BlockHash block, SlotVotes votes, Optional<QuorumMessage> proof) {
+        Optional<Message> encoded = proof.map(QuorumMessage::toMessage);
+        WakeUps.together(() -> peers.forEach((link, peer) -> {
             if (votes.hasNotarized(link.key().key(), block)) {
                 peer.certified().postponeTip(block);
+                encoded.ifPresent(link::send);
             }
-        });
+        }));
+    }
+
+    /** Sends the certificate of a final header, unless the peer is known to have it. */
+    void prove(PeerLink link, BlockHeader header, Certificate certificate) {
+        QuorumPeer peer = peers.get(link);
+        if (peer != null && peer.certified().lacks(certificate, header)) {
+            link.send(new QuorumMessage.Certificates(List.of(certificate)).toMessage());
+        }
     }
 
     /** Call it at each tick. */

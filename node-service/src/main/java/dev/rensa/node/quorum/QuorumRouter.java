@@ -91,6 +91,7 @@ final class QuorumRouter {
         restores.received(headers, peer);
         if (message instanceof Message.AnnounceTip || message instanceof Message.CompactBlock) {
             restores.announced(peer, headers.getLast(), nowMillis);
+            peer.certified().announced(headers.getLast().hash());
         }
         consensus.offer(peer.offered());
         node.received(peer.certified(), message);

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rensa.node.chain.FaultyStorage;
 import dev.rensa.node.chain.StoreAudit;
+import dev.rensa.node.peer.message.Message;
 import dev.rensa.node.quorum.ConsensusMessages;
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.crypto.BlockHash;
@@ -122,6 +123,40 @@ class BlockCostTest {
 
         assertThat(scene.hasVoted(slot, NOTARIZE, block.hash())).isTrue();
         assertThat(scene.hasVoted(slot, FINALIZE, block.hash())).isFalse();
+    }
+
+    @Test
+    void shouldSendOnlyTheCertificateToAValidatorThatHasTheBlock() {
+        ScriptedValidator leader = scene.leader();
+        Block block = scene.propose(paying(1));
+        leader.takeHeard();
+
+        Certificate certificate = scene.certificate(scene.statement(slot, FINALIZE, block.hash()));
+        scene.peer.tell(node, ConsensusMessages.certificates(certificate));
+
+        assertThat(node.chain().head().hash()).isEqualTo(block.hash());
+        assertThat(leader.takeHeard()).containsExactly(ConsensusMessages.certificates(certificate));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1})
+    void shouldProveAnAnnouncedParentOnlyIfItBecameFinalInALaterSlot(int slotsLater) {
+        Block block = scene.propose(paying(1));
+        if (slotsLater > 0) {
+            scene.decide(slot, NOTARIZE, block.hash());
+        }
+        Certificate certificate = scene.decide(slot + slotsLater, FINALIZE, block.hash());
+        ScriptedValidator informed = scene.others.getLast();
+        scene.tell(informed, new Message.AnnounceTip(block.header(), ScriptedValidator.workAt(1)));
+        scene.world.runFor(600);
+        informed.takeHeard();
+        scene.world.submit(node, scene.peer.payment(node, Amount.ofMon(2)));
+
+        assertThat(scene.nextOwnProposal()).isPresent();
+
+        assertThat(informed.takeHeard())
+                .filteredOn(ConsensusMessages.certificates(certificate)::equals)
+                .hasSize(slotsLater);
     }
 
     /** With the leader's vote, the block lacks only that of the node. */
