@@ -1,7 +1,7 @@
 package dev.rensa.client;
 
-import dev.rensa.client.error.RensaException;
 import dev.rensa.client.error.RefusalException;
+import dev.rensa.client.error.RensaException;
 import dev.rensa.client.error.UnknownOutcomeException;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicBoolean;

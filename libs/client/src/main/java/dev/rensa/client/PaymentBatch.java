@@ -1,10 +1,10 @@
 package dev.rensa.client;
 
-import dev.rensa.client.error.RensaException;
-import dev.rensa.client.http.WalletConnection;
 import dev.rensa.client.error.RefusalException;
+import dev.rensa.client.error.RensaException;
 import dev.rensa.client.error.UnknownOutcomeException;
 import dev.rensa.client.http.HttpCall;
+import dev.rensa.client.http.WalletConnection;
 import dev.rensa.client.json.JsonObject;
 import dev.rensa.client.view.Payment;
 import java.time.Duration;

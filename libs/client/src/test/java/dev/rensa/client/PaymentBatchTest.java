@@ -1,7 +1,5 @@
 package dev.rensa.client;
 
-import java.util.function.Supplier;
-import dev.rensa.client.error.WalletUnavailableException;
 import static dev.rensa.client.ScriptedWallet.LOST;
 import static dev.rensa.client.ScriptedWallet.answer;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -12,8 +10,10 @@ import dev.rensa.client.amount.Coins;
 import dev.rensa.client.error.ApprovalPendingException;
 import dev.rensa.client.error.RefusalException;
 import dev.rensa.client.error.UnknownOutcomeException;
+import dev.rensa.client.error.WalletUnavailableException;
 import java.io.IOException;
 import java.util.List;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -77,12 +77,15 @@ class PaymentBatchTest {
     void shouldBelieveARefusalOfAFirstAttemptUnlessAnAnswerWasLost() {
         wallet.answers(answer(200, "{'id':'w1'}"));
         RensaWallet payer = rensa.wallets().get("w1");
-        Supplier<List<Class<?>>> failures = () -> rensa.payments()
-                .sendAll(List.of(payer.pay(Coins.of(1), "rns1shop"), payer.pay(Coins.of(2), "rns1shop")))
-                .stream()
-                .<Class<?>>map(result -> result.failure().orElseThrow().getClass())
-                .toList();
-        HttpHandler refused = results("{'status':404,'problem':{'code':'unknown-wallet'}}", "{'status':503,'problem':{'code':'busy'}}");
+        Supplier<List<Class<?>>> failures =
+                () -> rensa
+                        .payments()
+                        .sendAll(List.of(payer.pay(Coins.of(1), "rns1shop"), payer.pay(Coins.of(2), "rns1shop")))
+                        .stream()
+                        .<Class<?>>map(result -> result.failure().orElseThrow().getClass())
+                        .toList();
+        HttpHandler refused = results(
+                "{'status':404,'problem':{'code':'unknown-wallet'}}", "{'status':503,'problem':{'code':'busy'}}");
 
         wallet.answers(refused);
         assertThat(failures.get()).containsExactly(RefusalException.class, WalletUnavailableException.class);

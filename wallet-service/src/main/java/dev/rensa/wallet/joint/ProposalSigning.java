@@ -16,6 +16,7 @@ import dev.rensa.wallet.key.Wallets;
 import dev.rensa.wallet.problem.WalletProblem;
 import jakarta.inject.Singleton;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
@@ -75,7 +76,13 @@ public final class ProposalSigning {
     public void attach(ProposalStanding standing, boolean declines, byte[] file, String actor) {
         JointProposal target = target(standing, declines);
         byte[] digest = target.draft().digest(standing.account().network()).toBytes();
-        Map.Entry<SignerKey, Signature> found = OutsideForms.signatures(file).stream()
+        List<String> readings = OutsideForms.signatures(file);
+        if (readings.isEmpty()) {
+            throw new ProblemException(
+                    WalletProblem.UNREADABLE_SIGNATURE,
+                    "the file has no whole signature: expected DER or 64 bytes, as binary, hexadecimal digits or Base64");
+        }
+        Map.Entry<SignerKey, Signature> found = readings.stream()
                 .distinct()
                 .limit(MAX_READINGS)
                 .map(digits -> Signature.of(HexFormat.of().parseHex(digits)))

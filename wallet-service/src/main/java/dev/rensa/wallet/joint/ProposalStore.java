@@ -90,7 +90,10 @@ public final class ProposalStore {
     /** The first transaction in the blocks that the wallet has read without a gap. */
     Optional<StoredProposal> firstCarriedOut(JointAccount account) {
         return database.first(
-                OF_ACCOUNT + "state = 'carried-out' AND height >= ? ORDER BY nonce LIMIT 1", ProposalStore::read, account.id(), account.coverage().from());
+                OF_ACCOUNT + "state = 'carried-out' AND height >= ? ORDER BY nonce LIMIT 1",
+                ProposalStore::read,
+                account.id(),
+                account.coverage().from());
     }
 
     /** How many nonces from one and below another have a known transaction. */

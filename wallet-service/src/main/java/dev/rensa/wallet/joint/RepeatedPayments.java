@@ -1,9 +1,9 @@
 package dev.rensa.wallet.joint;
 
-import dev.rensa.wallet.node.Nodes;
 import dev.rensa.protocol.api.StatusView;
 import dev.rensa.protocol.transaction.JointDraft;
 import dev.rensa.service.http.ProblemException;
+import dev.rensa.wallet.node.Nodes;
 import dev.rensa.wallet.problem.WalletProblem;
 import jakarta.inject.Singleton;
 import java.time.Clock;
@@ -22,7 +22,8 @@ public final class RepeatedPayments {
     private final Nodes nodes;
     private final Clock clock;
 
-    public RepeatedPayments(JointAccountStore accounts, ProposalStore proposals, OutcomeReader outcomes, Nodes nodes, Clock clock) {
+    public RepeatedPayments(
+            JointAccountStore accounts, ProposalStore proposals, OutcomeReader outcomes, Nodes nodes, Clock clock) {
         this.nodes = nodes;
         this.accounts = accounts;
         this.proposals = proposals;
@@ -43,7 +44,9 @@ public final class RepeatedPayments {
             throw reading();
         }
         long nextHeight = account.coverage().tip().height() + 1;
-        long earliestMillis = Math.min(clock.millis(), nodes.ledger().map(StatusView.LedgerView::timeMillis).orElse(0L));
+        long earliestMillis = Math.min(
+                clock.millis(),
+                nodes.ledger().map(StatusView.LedgerView::timeMillis).orElse(0L));
         proposals.unrequestedTwins(account, draft, sinceMillis()).stream()
                 .filter(twin -> twin.end() != null || !Drafts.isLate(twin.draft(), nextHeight, earliestMillis))
                 .findFirst()

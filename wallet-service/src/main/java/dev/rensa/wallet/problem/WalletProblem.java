@@ -141,6 +141,7 @@ public enum WalletProblem implements ProblemCode {
     PROPOSED_BEFORE(409),
     TOO_MANY_PROPOSALS(409),
     UNKNOWN_SIGNERS(422),
+    UNREADABLE_SIGNATURE(422),
     WRONG_SIGNATURE(422);
 
     /** The codes of a policy that can refuse any payment, even an approved one, as the API description lists them. */

@@ -37,6 +37,8 @@ function explained(entry, cause) {
   if (mayCancel(entry) && cause?.cancelling) {
     return exact(entry.quantity) < 0n ? [{ ...entry, cancelled: cause }] : [];
   }
-  const hold = entry.kind === "release" && cause?.operations?.find(({ kind, hold }) => kind === "release" && hold.id === entry.hold)?.hold;
+  const hold =
+    entry.kind === "release" &&
+    cause?.operations?.find(({ kind, hold }) => kind === "release" && hold.id === entry.hold)?.hold;
   return [hold?.price ? { ...entry, offer: { isDeclined: cause.sender === hold.payee } } : entry];
 }

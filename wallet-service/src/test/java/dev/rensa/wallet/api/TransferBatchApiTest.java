@@ -1,10 +1,10 @@
 package dev.rensa.wallet.api;
 
-import static org.hamcrest.Matchers.notNullValue;
 import static io.restassured.RestAssured.given;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.hamcrest.Matchers.contains;
 import static org.hamcrest.Matchers.equalTo;
+import static org.hamcrest.Matchers.notNullValue;
 
 import dev.rensa.protocol.address.Address;
 import dev.rensa.protocol.crypto.PublicKey;
@@ -66,7 +66,7 @@ class TransferBatchApiTest {
                 .body("results[0].transfer.amount", equalTo(50_000_000))
                 .body("results[1].approval.state", equalTo("awaiting-approval"))
                 .body("results[2].problem.code", equalTo("unknown-wallet"))
-.body("results[2].problem.traceId", notNullValue());
+                .body("results[2].problem.traceId", notNullValue());
 
         assertThat(WalletSteps.payments(wallet)).hasSize(1);
     }

@@ -174,6 +174,7 @@ class TreasuryStoryTest extends Consortium {
         assertRefused(
                 "wrong-signature",
                 () -> inn.attach(rent, Ecdsa.sign(hsm, dropped.toBytes()).toBytes()));
+        assertRefused("unreadable-signature", () -> inn.attach(rent, "see below".getBytes(StandardCharsets.UTF_8)));
         inn.attach(rent, Ecdsa.sign(hsm, rent.toBytes()).toHex().getBytes(StandardCharsets.UTF_8));
 
         assertRefused("proposal-shared", () -> inn.discard(rent));

@@ -1,8 +1,8 @@
 package dev.rensa.client.http;
 
-import dev.rensa.client.error.UnknownOutcomeException;
 import dev.rensa.client.error.RefusalException;
 import dev.rensa.client.error.RensaException;
+import dev.rensa.client.error.UnknownOutcomeException;
 import dev.rensa.client.error.WalletUnavailableException;
 import dev.rensa.client.json.JsonObject;
 import java.net.ConnectException;
@@ -109,7 +109,9 @@ final class FailedAttempt extends Exception {
 
     /** An answer with another status than 2xx. */
     static FailedAttempt answered(int status, HttpHeaders headers, byte[] body) {
-        return answered(problem(status, body), retryAfter(headers.firstValue("Retry-After").orElse("")));
+        return answered(
+                problem(status, body),
+                retryAfter(headers.firstValue("Retry-After").orElse("")));
     }
 
     static FailedAttempt answered(RefusalException problem, Duration pause) {

@@ -1,7 +1,7 @@
 package dev.rensa.client.http;
 
-import dev.rensa.client.error.RensaException;
 import dev.rensa.client.error.RefusalException;
+import dev.rensa.client.error.RensaException;
 import dev.rensa.client.error.UnknownOutcomeException;
 import dev.rensa.client.error.WalletUnavailableException;
 import dev.rensa.client.json.JsonObject;

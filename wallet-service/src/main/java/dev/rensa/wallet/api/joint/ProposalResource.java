@@ -140,7 +140,7 @@ public class ProposalResource {
     @APIResponse(responseCode = "200", description = "The proposal")
     @APIResponse(responseCode = "404", description = UNKNOWN)
     @APIResponse(responseCode = "409", description = UNSIGNABLE)
-    @APIResponse(responseCode = "422", description = "wrong-signature")
+    @APIResponse(responseCode = "422", description = "unreadable-signature or wrong-signature")
     @RecoveryNeeds({})
     public JointViews.JointProposalView attachSignature(
             @PathParam("id") String id,

@@ -1,17 +1,15 @@
 package dev.rensa.wallet.api.payment;
 
-import dev.rensa.service.http.ProblemException;
-import dev.rensa.wallet.api.common.RequestTrace;
-import java.util.concurrent.Semaphore;
-import dev.rensa.wallet.problem.WalletProblem;
 import static dev.rensa.wallet.transfer.recovery.RecoveryNeed.COMPLETE_HISTORY;
 import static dev.rensa.wallet.transfer.recovery.RecoveryNeed.NEXT_NONCE;
 import static dev.rensa.wallet.transfer.recovery.RecoveryNeed.REFUSAL;
 
+import dev.rensa.service.http.ProblemException;
 import dev.rensa.wallet.api.caller.Caller;
-import dev.rensa.wallet.api.load.Admitted;
+import dev.rensa.wallet.api.common.RequestTrace;
 import dev.rensa.wallet.api.waiting.Waits;
 import dev.rensa.wallet.payment.TransferSubmitter;
+import dev.rensa.wallet.problem.WalletProblem;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferId;
 import dev.rensa.wallet.transfer.TransferStore;
@@ -27,12 +25,12 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
-import jakarta.ws.rs.core.Response;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.Semaphore;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.eclipse.microprofile.openapi.annotations.Operation;
@@ -92,7 +90,8 @@ public class TransferBatchResource {
             @NotNull @Valid BatchBodies.NewTransferBatch body, @Context HttpServerRequest request) {
         if (!room.tryAcquire(body.transfers().size())) {
             throw new ProblemException(
-                    WalletProblem.BUSY, "the wallet works on too many batches; nothing was changed, try again in a moment");
+                    WalletProblem.BUSY,
+                    "the wallet works on too many batches; nothing was changed, try again in a moment");
         }
         try {
             return new BatchBodies.TransferBatchView(results(body, request));
@@ -143,7 +142,8 @@ public class TransferBatchResource {
                     case BatchSubmitter.Outcome.Submitted(TransferSubmitter.Result.NeedsApproval(var it)) ->
                         new BatchBodies.BatchResultView(ACCEPTED, false, null, approvals.view(it), null);
                     case BatchSubmitter.Outcome.Refused(var problem) ->
-                        new BatchBodies.BatchResultView(problem.status(), false, null, null, problem.withTraceId(trace.id()));
+                        new BatchBodies.BatchResultView(
+                                problem.status(), false, null, null, problem.withTraceId(trace.id()));
                 })
                 .toList();
     }

@@ -277,7 +277,12 @@ final class StalledTransferCheck {
 
     /** On the writer thread. */
     private void resubmit(
-            WriterState state, Network network, PublicKey sender, AccountView view, ChainFollower follower, Set<TransferId> sent) {
+            WriterState state,
+            Network network,
+            PublicKey sender,
+            AccountView view,
+            ChainFollower follower,
+            Set<TransferId> sent) {
         AccountQueue queue = state.open().queue(sender);
         Set<TransferId> skipped = new HashSet<>(sent);
         skipped.addAll(lostPayments.renew(state, queue, view, follower));

@@ -1,7 +1,7 @@
 package dev.rensa.wallet.transfer.writer;
 
-import java.time.Duration;
 import dev.rensa.wallet.transfer.Transfer;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
@@ -53,7 +53,8 @@ public final class SecondCopies {
 
     /** Whether one of these transfers has waited so long that two nodes must get them, whatever the best one says. */
     public boolean doubts(List<Transfer> underWay, long nowMillis) {
-        boolean isLate = underWay.stream().anyMatch(each -> nowMillis - each.status().updatedAtMillis() > LONG.toMillis());
+        boolean isLate =
+                underWay.stream().anyMatch(each -> nowMillis - each.status().updatedAtMillis() > LONG.toMillis());
         if (isLate) {
             becomeWary();
         }

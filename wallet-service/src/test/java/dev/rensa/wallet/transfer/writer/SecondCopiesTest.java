@@ -1,6 +1,5 @@
 package dev.rensa.wallet.transfer.writer;
 
-import java.util.concurrent.CompletableFuture;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rensa.fixture.Patience;
@@ -12,6 +11,7 @@ import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferState;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -83,7 +83,8 @@ class SecondCopiesTest {
 
     @Test
     void shouldDoubtOnlyATransferThatHasWaitedLong() {
-        List<Transfer> sent = List.of(bench.pay(bench.faucet(), SHOP, 5, "tea").join().transfer());
+        List<Transfer> sent =
+                List.of(bench.pay(bench.faucet(), SHOP, 5, "tea").join().transfer());
         long since = sent.getFirst().status().updatedAtMillis();
         SecondCopies afterRestart = new SecondCopies();
 
