@@ -27,7 +27,9 @@ export function updateChain(update) {
   if (moved > mostGlidedColumns) {
     // The newest payments are all replaced too, and their whole list would flash.
     for (const part of document.querySelectorAll(".chain, #latest")) {
-      part.getAnimations({ subtree: true }).forEach((animation) => animation.finish());
+      for (const animation of part.getAnimations({ subtree: true })) {
+        animation.finish();
+      }
     }
   }
   return moved >= drawnColumns ? readingMillis : 0;
