@@ -165,6 +165,15 @@ class IssuerTasksTest {
     }
 
     @Test
+    void shouldNotGiveTheNameOfAnErasedCustomerWithoutABalanceToTheNextOwner() {
+        withAKnownAndANewCustomer().on(TRIAL, "{'repeated':true,'reused':['2']}");
+
+        run("move-in pom.xml --asset POINT --yes");
+
+        assertThat(wallet.sent).extracting(ScriptedWallet.Sent::target).containsExactly(PREVIEW, TRIAL, PAYOUTS);
+    }
+
+    @Test
     void shouldIssueNoNewBalanceToAnErasedCustomer() {
         customers("7", "8");
         wallet.on(TRIAL, "{'erased':[{'reference':'8'}]}");

@@ -223,6 +223,10 @@ public final class MoveInCommand {
             wallets.remove(reference);
             erased.findText("address").ifPresent(address -> formerAddresses.put(reference, address));
         }
+        // No payout shows whose line one without a balance is, so it must not name the wallet of the next owner.
+        Set<String> unpaid = new HashSet<>(trial.answer().texts("reused"));
+        trial.balances().forEach(line -> unpaid.remove(line.recipient()));
+        customers.keySet().removeAll(unpaid);
     }
 
     private void requireRecipient(Line line, boolean isIssued, WalletSession session) {

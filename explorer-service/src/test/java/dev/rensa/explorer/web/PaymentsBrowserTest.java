@@ -1,5 +1,8 @@
 package dev.rensa.explorer.web;
 
+import com.microsoft.playwright.Locator;
+import dev.rensa.explorer.fixture.Market;
+import java.util.regex.Pattern;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static dev.rensa.explorer.fixture.TestNetwork.ALICE;
 import static dev.rensa.explorer.fixture.TestNetwork.BOB;
@@ -119,6 +122,32 @@ class PaymentsBrowserTest extends BrowserStories {
         assertThat(page.locator("#attendance")).containsText("node-3");
         Browser.picture(page, "validators-missing", false);
         Browser.mustBeOpenToAll(page);
+    }
+
+    @Test
+    void shouldShowWhatAGuestHasPaidFromAHoldInHistoryStatementAndFile() {
+        Page page = browser.desk();
+
+        page.navigate("/address/" + address(BOB));
+        assertThat(page.locator("#history li").filter(new Locator.FilterOptions().setHasText("paid from hold")))
+                .containsText("−2.4 RNS");
+        assertThat(page.locator("#history")).not().containsText("+0.6");
+        page.navigate("/address/" + address(BOB) + "/statement?from=2026-01-01");
+        assertThat(page.locator("tr").filter(new Locator.FilterOptions().setHasText("paid from hold")))
+                .containsText("−2.4");
+        assertThat(csv(page).path()).content().containsPattern("\"take\".*-2\\.4");
+    }
+
+    @Test
+    void shouldTellAnOpenOfferFromAnExchange() {
+        Page page = browser.desk();
+
+        page.navigate("/hold/" + Market.OPEN.id());
+        page.locator("main a[href^='/tx/']").first().click();
+        assertThat(page.locator("#transaction")).containsText("offer open");
+        page.navigate("/hold/" + Market.EXCHANGED.id());
+        page.locator("main a[href^='/tx/']").last().click();
+        assertThat(page.locator("#transaction")).containsText(Pattern.compile("Price paid\\s*2 RNS"));
     }
 
     @Test

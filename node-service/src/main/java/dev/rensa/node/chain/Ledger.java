@@ -318,8 +318,8 @@ final class Ledger {
     }
 
     /**
-     * Says which rule a block on top of the head breaks, and stores nothing. The changes of a valid block are kept until
-     * another one is tried or the head moves, so that {@link #connect} does not execute it again.
+     * Says which rule a block on top of the head breaks, and stores nothing. The changes of a valid block are kept
+     * until another one is tried or the head moves, so that {@link #connect} does not execute it again.
      */
     Optional<Rejection> tryOut(Block block) {
         if (executed != null && executed.block().equals(block.hash())) {

@@ -12,10 +12,9 @@
 /// are stored. They raise an alert only if they have more work. A new node has no head to compare with and
 /// accepts what it gets.
 ///
-/// **A block without a competitor takes a short way.** `NextBlock` stores a new child of the
-/// best block with one write, and reuses the execution for a vote. It still syncs before anybody is told. The votes
-/// would
-/// bring a lost final block back, but a wallet would first see the ledger shrink.
+/// **A block that this node has finalized or mined takes a short way,** unless another one competes with it.
+/// `NextBlock` stores it with one write, and reuses the execution for a vote. It still syncs before listeners are told.
+/// The votes would bring a lost final block back, but a wallet would first see the ledger shrink.
 ///
 /// **Undo records live as long as a reorganisation can need them.** Connecting a block removes up to four older
 /// records, so a lowered `max-reorg-depth` takes effect in small steps. A quorum network keeps those of three

@@ -13,8 +13,8 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * The entrance of the mempool for transactions of clients and peers: cheap checks, then signatures off the writer
- * thread, then admission in order.
+ * The entrance of the mempool for transactions of clients and peers: cheap checks, then signatures, then
+ * admission in order. Other threads check the signatures, unless the writer is idle and they are few.
  */
 public final class TransactionIntake {
 
@@ -55,7 +55,7 @@ public final class TransactionIntake {
     }
 
     /**
-     * Offers transactions from peers. The cheap checks are made off the writer thread too, because they may read
+     * Offers transactions from peers. The cheap checks run beside those of the signatures, because they may read
      * accounts from the disk. It answers after this call.
      */
     public void offerAside(List<Transaction> transactions, Consumer<List<Admission>> whenDone) {

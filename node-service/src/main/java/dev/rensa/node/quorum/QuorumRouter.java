@@ -91,7 +91,10 @@ final class QuorumRouter {
         restores.received(headers, peer);
         if (message instanceof Message.AnnounceTip || message instanceof Message.CompactBlock) {
             restores.announced(peer, headers.getLast(), nowMillis);
-            peer.certified().announced(headers.getLast().hash());
+        }
+        // A compact block proves nothing. Its sender may propose it again, and not know that it is final.
+        if (message instanceof Message.AnnounceTip tip) {
+            peer.certified().announced(tip.header().hash());
         }
         consensus.offer(peer.offered());
         node.received(peer.certified(), message);

@@ -16,6 +16,7 @@ import dev.rensa.protocol.quorum.Certificate;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The steps that a block costs one validator, and what their saving must not change. */
@@ -139,15 +140,16 @@ class BlockCostTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {0, 1})
-    void shouldProveAnAnnouncedParentOnlyIfItBecameFinalInALaterSlot(int slotsLater) {
+    @CsvSource({"true, 0, 0", "true, 1, 1", "false, 0, 1"})
+    void shouldProveAParentUnlessThePeerHasAnnouncedIt(boolean isTip, int slotsLater, int proofs) {
         Block block = scene.propose(paying(1));
         if (slotsLater > 0) {
             scene.decide(slot, NOTARIZE, block.hash());
         }
         Certificate certificate = scene.decide(slot + slotsLater, FINALIZE, block.hash());
         ScriptedValidator informed = scene.others.getLast();
-        scene.tell(informed, new Message.AnnounceTip(block.header(), ScriptedValidator.workAt(1)));
+        Message tip = new Message.AnnounceTip(block.header(), ScriptedValidator.workAt(1));
+        scene.tell(informed, isTip ? tip : ScriptedValidator.whole(block));
         scene.world.runFor(600);
         informed.takeHeard();
         scene.world.submit(node, scene.peer.payment(node, Amount.ofMon(2)));
@@ -156,7 +158,7 @@ class BlockCostTest {
 
         assertThat(informed.takeHeard())
                 .filteredOn(ConsensusMessages.certificates(certificate)::equals)
-                .hasSize(slotsLater);
+                .hasSize(proofs);
     }
 
     /** With the leader's vote, the block lacks only that of the node. */

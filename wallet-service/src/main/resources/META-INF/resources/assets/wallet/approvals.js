@@ -37,14 +37,14 @@ export async function loadWaiting() {
 }
 
 /** At least the newest `count` requests that were refused or withdrawn, or that have expired. */
-export async function loadEnded(count) {
+export async function loadEnded(count, sinceMillis = 0) {
   const load = async (state) => {
     const ended = [];
     let page = {};
     do {
       page = await get(`/approvals${query({ state, asset: everything(), before: page.next })}`);
       ended.push(...page.approvals.map((approval) => ({ ...approval, state })));
-    } while (page.next && ended.length < count);
+    } while (page.next && ended.length < count && !(ended.at(-1)?.createdAtMillis < sinceMillis));
     return ended;
   };
   return (await Promise.all(["refused", "expired"].map(load))).flat().sort((a, b) => b.createdAtMillis - a.createdAtMillis);

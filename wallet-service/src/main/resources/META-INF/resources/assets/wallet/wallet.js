@@ -19,6 +19,9 @@ const MAX_COUNTED_ACCOUNTS = 10;
 const MAX_ENDED = 5;
 const ENDED_MILLIS = 14 * 86_400_000;
 
+/** The list has the requests of all wallets. */
+const MAX_SEARCHED = 1000;
+
 export async function walletView(id) {
   const path = `/wallets/${encodeURIComponent(id)}`;
   const parts = copy("view-wallet");
@@ -100,7 +103,7 @@ function fillAccount(parts, account) {
 }
 
 async function showRequests(parts, id) {
-  const lists = await Promise.all([loadWaiting(), loadEnded(MAX_ENDED)]);
+  const lists = await Promise.all([loadWaiting(), loadEnded(MAX_SEARCHED, status().timeMillis - ENDED_MILLIS)]);
   const [waiting, allEnded] = lists.map((list) => list.filter((approval) => approval.walletId === id));
   const ended = allEnded.filter(({ createdAtMillis }) => status().timeMillis - createdAtMillis < ENDED_MILLIS).slice(0, MAX_ENDED);
   await learnNames([waiting, ended]);

@@ -1,5 +1,12 @@
 package dev.rensa.wallet.web;
 
+import dev.rensa.protocol.mnemonic.AccountPath;
+import dev.rensa.protocol.money.Amount;
+import dev.rensa.protocol.genesis.Genesis;
+import java.util.List;
+import dev.rensa.protocol.mnemonic.Mnemonic;
+import dev.rensa.protocol.crypto.PrivateKey;
+import dev.rensa.protocol.transaction.TransferBody;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static io.restassured.RestAssured.given;
 import static io.restassured.RestAssured.when;
@@ -69,6 +76,40 @@ class ConfirmationPageTest extends PageTestBase {
         assertThat(part(page, "lines").locator(".wrong"))
                 .containsText(
                         new String[] {"More than 2 RNS needs another person's", "the fee 5 can count coins or mon"});
+    }
+
+    @Test
+    void shouldAskForTheUnitOfAColumnNamedAmount() {
+        String wallet = limited("Unit payroll", Map.of());
+        Page page = visit(wallet, "payouts");
+
+        part(page, "text").fill("recipient,amount\n" + RECIPIENT + ",5");
+
+        assertThat(part(page, "lines").locator(".wrong")).containsText("5 can count coins or mon");
+        button(page, "Review").click();
+        assertThat(page.getByRole(AriaRole.DIALOG)).hasCount(0);
+    }
+
+    @Test
+    void shouldListThePaymentsOfImportedWordsThatAnotherServiceHasMade() {
+        String words = "legal winner thank year wave sausage worth useful legal winner thank yellow";
+        PrivateKey key = AccountPath.derive(Mnemonic.parse(words).toSeed(""), 0);
+        chain.fund(key.publicKey(), 10 * COIN);
+        chain.mineExactly(List.of(TransferBody.of(Genesis.networkId(chain.network()), key.publicKey(), 0, Address.parse(RECIPIENT, "rns").key(), Amount.ofCoins(3))
+                .withMemo("paid elsewhere")
+                .sign(key, chain.network(), new byte[32])));
+        chain.mine(FakeNetwork.CONFIRMATIONS);
+        String wallet = given().contentType(ContentType.JSON)
+                .body(Map.of("label", "Former words", "mnemonic", words))
+                .post("/wallets")
+                .path("id");
+        WalletSteps.awaitBooks(wallet, chain);
+
+        Page page = open("en", ColorScheme.LIGHT, DESKTOP);
+        page.navigate("/#/wallets/" + wallet);
+
+        assertThat(part(page, "history").locator("li").filter(new Locator.FilterOptions().setHasText("paid elsewhere")))
+                .containsText("−3 RNS");
     }
 
     @Test

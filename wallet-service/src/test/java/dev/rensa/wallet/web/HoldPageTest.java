@@ -1,5 +1,8 @@
 package dev.rensa.wallet.web;
 
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.ZonedDateTime;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static dev.rensa.wallet.fixture.AssetSteps.carryOut;
 import static dev.rensa.wallet.fixture.AssetSteps.mineUntil;
@@ -268,6 +271,38 @@ class HoldPageTest extends PageTestBase {
         decide(page, price, "withdraw", "Pay 2 RNS to %s and get 120 %s".formatted(bakeryName, points));
         decide(page, hold, "approve", "Reserve 3 RNS for " + bakeryName);
         mineUntil(chain, "/wallets/" + inn, "held", 300_000_000);
+    }
+
+    @Test
+    void shouldShowTheFeeOfADefinitionAndPointsThatExpireOnHold() {
+        // The asset's day ends within two hours.
+        ZonedDateTime now = Instant.ofEpochMilli(chain.timeMillis()).atZone(ZoneOffset.UTC);
+        int hours = Math.floorMod(22 - now.getHour() + 11, 24) - 11;
+        String brief = AssetSteps.freshSymbol();
+        carryOut(
+                bakery,
+                chain,
+                "{'kind':'define','definition':{'symbol':'%s','transferable':true,'utcOffsetMinutes':%d}}".formatted(brief, 60 * hours),
+                "{'kind':'issue','asset':'%s','recipient':'%s','quantity':'100','lastDay':'%s'}"
+                        .formatted(brief, WalletSteps.address(bakery), now.plusHours(hours).toLocalDate()));
+        mineUntil(chain, "/transfers/" + place(bakery, inn, "'asset':'%s','quantity':'40'".formatted(brief)), "state", "final");
+        chain.moveClockTo(now.plusHours(2).toInstant());
+        Page page = open("en", ColorScheme.LIGHT, DESKTOP);
+        String hold = when().get("/wallets/" + inn + "/holds?direction=incoming").path("holds[0].id");
+        String release = given().contentType(ContentType.JSON)
+                .header("Idempotency-Key", "release")
+                .body("{}")
+                .post("/wallets/" + inn + "/holds/" + hold + "/release")
+                .path("id");
+        mineUntil(chain, "/transfers/" + release, "state", "final");
+        WalletSteps.awaitBooks(bakery, chain);
+
+        look(page, "/wallets/" + bakery, bakeryName, null);
+        assertThat(row(page, "Fee").locator(".amount")).hasText(new String[] {"−1 RNS", "−1 RNS"});
+
+        look(page, "/wallets/" + bakery + "/statement", "Statement", null);
+        page.locator("#statement-asset").selectOption(brief);
+        assertThat(page.locator(".ledger tr").filter(having("Expiry"))).containsText(new String[] {"−60", "−40"});
     }
 
     @Test

@@ -1,5 +1,6 @@
 package dev.rensa.wallet.web;
 
+import java.util.concurrent.CompletableFuture;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static dev.rensa.wallet.fixture.AssetSteps.carryOut;
 import static dev.rensa.wallet.fixture.AssetSteps.move;
@@ -304,6 +305,8 @@ class ShopPageTest extends PageTestBase {
 
         assertThat(heading(office)).containsText("erased-");
         cardsOf(card.getString("walletId")).body("cards[0].revokedAtMillis", notNullValue());
+        trial("import", "{'asset':'%s','withoutWallet':['%1$s'],'lines':[]}".formatted(points))
+                .body("erased.reference", equalTo(List.of(points)));
 
         office.navigate("/#/wallets/" + shop + "/settings");
         assertThat(office.locator("#settings-label")).hasValue("Shop of " + points);
@@ -508,6 +511,26 @@ class ShopPageTest extends PageTestBase {
 
         assertThat(till.locator(".answer h2")).hasText("Already refunded");
         button(till, "Next customer").click();
+    }
+
+    @Test
+    void shouldChargeNothingIfASaleArrivesAfterItsCancellationAndTheTabIsClosed() {
+        openTheShop(true);
+        Page till = openTheTill();
+        CompletableFuture<String> delayed = new CompletableFuture<>();
+        till.route("**/sales", route -> {
+            delayed.complete(route.request().postData());
+            route.abort();
+        });
+        till.keyboard().type(card.getString("code") + "\n");
+        till.getByLabel("Spend").fill("40");
+        button(till, "Charge 40 " + points).click();
+        assertThat(till.locator(".answer h2")).hasText("No answer yet");
+        till.waitForResponse("**/refunds", () -> button(till, "Cancel the sale").click());
+        till.close();
+
+        json(delayed.join()).header(KEY_HEADER, tillKey).post("/sales").then().body("code", equalTo("order-cancelled"));
+        expectConsoleError("Failed to load resource");
     }
 
     @Test

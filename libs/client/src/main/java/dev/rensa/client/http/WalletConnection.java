@@ -151,7 +151,7 @@ public final class WalletConnection implements AutoCloseable {
             return exchange(call, lines.subscriber(), headers -> {});
         } catch (FailedAttempt failure) {
             lines.close();
-            throw failure.unchanged(call);
+            throw failure.thrown(call, false);
         } catch (RuntimeException e) {
             lines.close();
             throw e;

@@ -8,8 +8,8 @@ import java.util.concurrent.Executor;
 
 /**
  * Lets work that is ready together wake each thread once. A woken thread often takes the core at once, so without this
- * it would sleep and wake again for each piece. Only the wake-up is held back. The work must be in its queue already, so
- * that its order never depends on this class.
+ * it would sleep and wake again for each piece. Only the wake-up is held back. The work must be in its queue already,
+ * so that its order never depends on this class.
  *
  * <p>Example: a leader sends a certificate, a block and its vote to three validators.
  *

@@ -16,6 +16,9 @@ record Processes(List<Long> ids) {
     /** Linux counts 100 ticks per second. */
     private static final int MILLIS_PER_TICK = 10;
 
+    /** Linux keeps 15 characters of "C2 CompilerThread0". */
+    private static final String COMPILER = " CompilerThre";
+
     /** Fields of proc_pid_stat(5). */
     private static final int OWN_TIME = 14;
 
@@ -47,10 +50,11 @@ record Processes(List<Long> ids) {
         return inputOutput("syscw:");
     }
 
-    /** How often each running thread has gone to sleep, by its id; empty on systems other than Linux. */
+    /** How often each running thread has gone to sleep, by its id, without the JIT compilers. It needs Linux. */
     Map<Long, Long> wakeUpsByThread() {
         return ids.stream()
                 .flatMap(id -> threads(id).stream())
+                .filter(thread -> !read(thread.resolve("stat")).contains(COMPILER))
                 .collect(Collectors.toMap(
                         thread -> Long.valueOf(String.valueOf(thread.getFileName())),
                         thread -> number(thread.resolve("status"), "voluntary_ctxt_switches:")));
@@ -90,10 +94,9 @@ record Processes(List<Long> ids) {
     }
 
     private static long compilerMillis(long id) {
-        // Linux keeps 15 characters of "C2 CompilerThread0".
         return threads(id).stream()
                 .map(thread -> read(thread.resolve("stat")))
-                .filter(stat -> stat.contains(" CompilerThre"))
+                .filter(stat -> stat.contains(COMPILER))
                 .mapToLong(stat -> millis(stat, OWN_TIME))
                 .sum();
     }

@@ -185,6 +185,9 @@ public class WalletResource {
             description = "With `q`, labels that begin with it come first, then such references, then the other"
                     + " matches. `after` is fast on every page, while `offset` reads what it skips."
                     + " An enroller must give only `reference`, and finds only a wallet that is open to enrollers.")
+    @APIResponseSchema(value = WalletViews.WalletPage.class, responseCode = "200", responseDescription = "The wallets")
+    @APIResponse(responseCode = "423", description = "locked, with `anyWidth` in a wallet that was once restored")
+    @APIResponse(responseCode = "503", description = "no-node, in the same case")
     @RecoveryNeeds(COMPLETE_HISTORY)
     public WalletViews.WalletPage listWallets(
             @QueryParam("offset")
