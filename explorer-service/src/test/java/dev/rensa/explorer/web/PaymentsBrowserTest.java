@@ -1,8 +1,5 @@
 package dev.rensa.explorer.web;
 
-import com.microsoft.playwright.Locator;
-import dev.rensa.explorer.fixture.Market;
-import java.util.regex.Pattern;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static dev.rensa.explorer.fixture.TestNetwork.ALICE;
 import static dev.rensa.explorer.fixture.TestNetwork.BOB;
@@ -13,9 +10,11 @@ import static io.restassured.RestAssured.get;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Download;
+import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.ColorScheme;
 import com.microsoft.playwright.options.FilePayload;
+import dev.rensa.explorer.fixture.Market;
 import dev.rensa.explorer.fixture.TestNetwork;
 import dev.rensa.explorer.fixture.Treasury;
 import dev.rensa.explorer.fixture.VotingNetwork;
@@ -25,6 +24,7 @@ import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 

@@ -1,12 +1,5 @@
 package dev.rensa.wallet.web;
 
-import dev.rensa.protocol.mnemonic.AccountPath;
-import dev.rensa.protocol.money.Amount;
-import dev.rensa.protocol.genesis.Genesis;
-import java.util.List;
-import dev.rensa.protocol.mnemonic.Mnemonic;
-import dev.rensa.protocol.crypto.PrivateKey;
-import dev.rensa.protocol.transaction.TransferBody;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static io.restassured.RestAssured.given;
 import static io.restassured.RestAssured.when;
@@ -18,7 +11,13 @@ import com.microsoft.playwright.options.AriaRole;
 import com.microsoft.playwright.options.ColorScheme;
 import dev.rensa.fixture.Patience;
 import dev.rensa.protocol.address.Address;
+import dev.rensa.protocol.crypto.PrivateKey;
 import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.protocol.genesis.Genesis;
+import dev.rensa.protocol.mnemonic.AccountPath;
+import dev.rensa.protocol.mnemonic.Mnemonic;
+import dev.rensa.protocol.money.Amount;
+import dev.rensa.protocol.transaction.TransferBody;
 import dev.rensa.wallet.fixture.AssetSteps;
 import dev.rensa.wallet.fixture.FakeNetwork;
 import dev.rensa.wallet.fixture.Rounds;
@@ -29,6 +28,7 @@ import io.quarkus.test.common.QuarkusTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.http.ContentType;
 import jakarta.inject.Inject;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -95,7 +95,12 @@ class ConfirmationPageTest extends PageTestBase {
         String words = "legal winner thank year wave sausage worth useful legal winner thank yellow";
         PrivateKey key = AccountPath.derive(Mnemonic.parse(words).toSeed(""), 0);
         chain.fund(key.publicKey(), 10 * COIN);
-        chain.mineExactly(List.of(TransferBody.of(Genesis.networkId(chain.network()), key.publicKey(), 0, Address.parse(RECIPIENT, "rns").key(), Amount.ofCoins(3))
+        chain.mineExactly(List.of(TransferBody.of(
+                        Genesis.networkId(chain.network()),
+                        key.publicKey(),
+                        0,
+                        Address.parse(RECIPIENT, "rns").key(),
+                        Amount.ofCoins(3))
                 .withMemo("paid elsewhere")
                 .sign(key, chain.network(), new byte[32])));
         chain.mine(FakeNetwork.CONFIRMATIONS);

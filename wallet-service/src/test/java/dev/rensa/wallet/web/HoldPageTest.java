@@ -1,8 +1,5 @@
 package dev.rensa.wallet.web;
 
-import java.time.Instant;
-import java.time.ZoneOffset;
-import java.time.ZonedDateTime;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static dev.rensa.wallet.fixture.AssetSteps.carryOut;
 import static dev.rensa.wallet.fixture.AssetSteps.mineUntil;
@@ -28,7 +25,10 @@ import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.http.ContentType;
 import io.restassured.path.json.JsonPath;
 import jakarta.inject.Inject;
+import java.time.Instant;
 import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
@@ -282,13 +282,22 @@ class HoldPageTest extends PageTestBase {
         carryOut(
                 bakery,
                 chain,
-                "{'kind':'define','definition':{'symbol':'%s','transferable':true,'utcOffsetMinutes':%d}}".formatted(brief, 60 * hours),
+                "{'kind':'define','definition':{'symbol':'%s','transferable':true,'utcOffsetMinutes':%d}}"
+                        .formatted(brief, 60 * hours),
                 "{'kind':'issue','asset':'%s','recipient':'%s','quantity':'100','lastDay':'%s'}"
-                        .formatted(brief, WalletSteps.address(bakery), now.plusHours(hours).toLocalDate()));
-        mineUntil(chain, "/transfers/" + place(bakery, inn, "'asset':'%s','quantity':'40'".formatted(brief)), "state", "final");
+                        .formatted(
+                                brief,
+                                WalletSteps.address(bakery),
+                                now.plusHours(hours).toLocalDate()));
+        mineUntil(
+                chain,
+                "/transfers/" + place(bakery, inn, "'asset':'%s','quantity':'40'".formatted(brief)),
+                "state",
+                "final");
         chain.moveClockTo(now.plusHours(2).toInstant());
         Page page = open("en", ColorScheme.LIGHT, DESKTOP);
-        String hold = when().get("/wallets/" + inn + "/holds?direction=incoming").path("holds[0].id");
+        String hold =
+                when().get("/wallets/" + inn + "/holds?direction=incoming").path("holds[0].id");
         String release = given().contentType(ContentType.JSON)
                 .header("Idempotency-Key", "release")
                 .body("{}")

@@ -1,6 +1,5 @@
 package dev.rensa.wallet.web;
 
-import java.util.concurrent.CompletableFuture;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static dev.rensa.wallet.fixture.AssetSteps.carryOut;
 import static dev.rensa.wallet.fixture.AssetSteps.move;
@@ -42,6 +41,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
