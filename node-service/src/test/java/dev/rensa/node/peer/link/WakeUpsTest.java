@@ -13,8 +13,8 @@ class WakeUpsTest {
     private final List<Runnable> handed = new ArrayList<>();
     private final Executor thread = handed::add;
     private final List<String> done = new ArrayList<>();
-    private final Runnable first = () -> done.add("first");
-    private final Runnable second = () -> done.add("second");
+    private final Runnable first = noting("first");
+    private final Runnable second = noting("second");
 
     @Test
     void shouldWakeAThreadOnceForAllRequests() {
@@ -40,5 +40,9 @@ class WakeUpsTest {
         WakeUps.request(thread, second);
 
         assertThat(handed).hasSize(2);
+    }
+
+    private Runnable noting(String name) {
+        return () -> done.add(name);
     }
 }
