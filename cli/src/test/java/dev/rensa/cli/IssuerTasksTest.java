@@ -168,9 +168,8 @@ class IssuerTasksTest {
     void shouldNotGiveTheNameOfAnErasedCustomerWithoutABalanceToTheNextOwner() {
         withAKnownAndANewCustomer().on(TRIAL, "{'repeated':true,'reused':['2']}");
 
-        run("move-in pom.xml --asset POINT --yes");
-
-        assertThat(wallet.sent).extracting(ScriptedWallet.Sent::target).containsExactly(PREVIEW, TRIAL, PAYOUTS);
+        assertThat(run("move-in pom.xml --asset POINT --yes"))
+                .contains("who get no wallet and no card: 3.", "Created 0 wallets");
     }
 
     @Test

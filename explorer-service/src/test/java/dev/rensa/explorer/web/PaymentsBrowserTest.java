@@ -129,12 +129,11 @@ class PaymentsBrowserTest extends BrowserStories {
         Page page = browser.desk();
 
         page.navigate("/address/" + address(BOB));
-        assertThat(page.locator("#history li").filter(new Locator.FilterOptions().setHasText("paid from hold")))
-                .containsText("−2.4 RNS");
+        Locator.FilterOptions taken = new Locator.FilterOptions().setHasText("−2.4");
+        assertThat(page.locator("#history li").filter(taken)).containsText("paid from hold");
         assertThat(page.locator("#history")).not().containsText("+0.6");
         page.navigate("/address/" + address(BOB) + "/statement?from=2026-01-01");
-        assertThat(page.locator("tr").filter(new Locator.FilterOptions().setHasText("paid from hold")))
-                .containsText("−2.4");
+        assertThat(page.locator("tr").filter(taken)).containsText("paid from hold");
         assertThat(csv(page).path()).content().containsPattern("\"take\".*-2\\.4");
     }
 
@@ -143,10 +142,10 @@ class PaymentsBrowserTest extends BrowserStories {
         Page page = browser.desk();
 
         page.navigate("/hold/" + Market.OPEN.id());
-        page.locator("main a[href^='/tx/']").first().click();
+        page.locator("#hold a.main").first().click();
         assertThat(page.locator("#transaction")).containsText("offer open");
         page.navigate("/hold/" + Market.EXCHANGED.id());
-        page.locator("main a[href^='/tx/']").last().click();
+        page.locator("#hold a.main").last().click();
         assertThat(page.locator("#transaction")).containsText(Pattern.compile("Price paid\\s*2 RNS"));
     }
 

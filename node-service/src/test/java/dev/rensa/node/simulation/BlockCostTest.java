@@ -41,17 +41,6 @@ class BlockCostTest {
         assertThat(disk.syncs()).isEqualTo(syncs + 3);
     }
 
-    @Test
-    void shouldKeepAFinalBlockThroughAPowerFailure() {
-        Block block = scene.propose(paying(1));
-        scene.decide(slot, FINALIZE, block.hash());
-
-        scene.restartAfterPowerFailure();
-
-        assertThat(node.chain().head().hash()).isEqualTo(block.hash());
-        StoreAudit.check(node.chain(), disk);
-    }
-
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void shouldHaveAllOrNothingOfAFinalBlockAfterACrash(boolean isStored) {

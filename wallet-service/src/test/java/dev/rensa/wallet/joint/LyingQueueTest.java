@@ -116,7 +116,7 @@ class LyingQueueTest extends Consortium {
         inn.look();
 
         Hash digest = draft.digest(chain.network());
-        assertThat(inn.standing(digest).warnings()).containsExactly(Warning.UNREADABLE);
+        assertThat(inn.standing(digest).warnings()).containsExactly(Warning.UNREADABLE, Warning.LACKS_ASSETS);
         assertRefused("not-signable", () -> inn.sign(digest));
         inn.decline(digest);
     }

@@ -28,6 +28,7 @@ import io.quarkus.test.common.QuarkusTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.http.ContentType;
 import jakarta.inject.Inject;
+import java.security.SecureRandom;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -92,9 +93,13 @@ class ConfirmationPageTest extends PageTestBase {
 
     @Test
     void shouldListThePaymentsOfImportedWordsThatAnotherServiceHasMade() {
-        String words = "legal winner thank year wave sausage worth useful legal winner thank yellow";
+        String words = Mnemonic.generate(new SecureRandom(), 12).words();
         PrivateKey key = AccountPath.derive(Mnemonic.parse(words).toSeed(""), 0);
-        chain.fund(key.publicKey(), 10 * COIN);
+        String gift = given().contentType(ContentType.JSON)
+                .body(Map.of("address", new Address("rns", key.publicKey()).toString(), "coins", "10"))
+                .post("/faucet")
+                .path("id");
+        AssetSteps.mineUntil(chain, "/transfers/" + gift, "state", "final");
         chain.mineExactly(List.of(TransferBody.of(
                         Genesis.networkId(chain.network()),
                         key.publicKey(),
@@ -104,6 +109,7 @@ class ConfirmationPageTest extends PageTestBase {
                 .withMemo("paid elsewhere")
                 .sign(key, chain.network(), new byte[32])));
         chain.mine(FakeNetwork.CONFIRMATIONS);
+        WalletSteps.awaitBooks("faucet", chain);
         String wallet = given().contentType(ContentType.JSON)
                 .body(Map.of("label", "Former words", "mnemonic", words))
                 .post("/wallets")

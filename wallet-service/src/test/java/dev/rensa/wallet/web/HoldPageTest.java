@@ -259,17 +259,18 @@ class HoldPageTest extends PageTestBase {
         button(page, "Request approval").click();
         assertThat(page.locator("[data-part=waiting] li")).hasCount(2);
 
+        String named = "unconfirmed name “" + bakeryName + "”";
         look(page, "/approvals", "Approvals", "hold-approvals-en");
-        Locator price = page.locator(".card").filter(having("exchange with " + bakeryName));
-        Locator hold = page.locator(".card").filter(having("hold for " + bakeryName));
+        Locator price = page.locator(".card").filter(having("exchange with " + named));
+        Locator hold = page.locator(".card").filter(having("hold for " + named));
         assertThat(fact(price, "You pay")).hasText("2 RNS");
         assertThat(fact(price, "You get")).hasText(pointsWithExpiry());
         assertThat(fact(hold, "You reserve")).hasText("3 RNS");
         for (Locator card : List.of(price, hold)) {
-            assertThat(fact(card, "Counterparty")).hasText(bakeryName + " " + WalletSteps.address(bakery));
+            assertThat(fact(card, "Counterparty")).hasText(named + " " + WalletSteps.address(bakery));
         }
-        decide(page, price, "withdraw", "Pay 2 RNS to %s and get 120 %s".formatted(bakeryName, points));
-        decide(page, hold, "approve", "Reserve 3 RNS for " + bakeryName);
+        decide(page, price, "withdraw", "Pay 2 RNS to %s and get 120 %s".formatted(named, points));
+        decide(page, hold, "approve", "Reserve 3 RNS for " + named);
         mineUntil(chain, "/wallets/" + inn, "held", 300_000_000);
     }
 
@@ -291,7 +292,12 @@ class HoldPageTest extends PageTestBase {
                                 now.plusHours(hours).toLocalDate()));
         mineUntil(
                 chain,
-                "/transfers/" + place(bakery, inn, "'asset':'%s','quantity':'40'".formatted(brief)),
+                "/transfers/"
+                        + place(
+                                bakery,
+                                inn,
+                                "'asset':'%s','quantity':'40','lastDay':'%s'"
+                                        .formatted(brief, now.plusHours(hours).toLocalDate())),
                 "state",
                 "final");
         chain.moveClockTo(now.plusHours(2).toInstant());

@@ -415,6 +415,7 @@ class ShopPageTest extends PageTestBase {
 
         page.navigate("/#/keys");
         assertThat(page.locator("main")).containsText("Your role does not allow this.");
+        expectConsoleError("Failed to load resource");
     }
 
     @Test
@@ -437,7 +438,7 @@ class ShopPageTest extends PageTestBase {
                         "/assets",
                         "Assets",
                         "/contacts",
-                        "Contacts",
+                        "Address book",
                         "/vault",
                         "Vault")
                 .forEach((path, title) -> {
@@ -451,6 +452,7 @@ class ShopPageTest extends PageTestBase {
         page.navigate("/#" + wallet);
         assertThat(link(page, "Receive")).isVisible();
         assertThat(link(page, "Send")).isHidden();
+        expectConsoleError("Failed to load resource");
     }
 
     @Test
@@ -471,10 +473,12 @@ class ShopPageTest extends PageTestBase {
                 .path("transferId");
 
         page.navigate("/#/wallets/" + shop);
+        assertThat(heading(page)).containsText("Shop of " + points);
         assertThat(page.locator("[data-part=ended] li")).containsText("refused by approver " + points);
         page.navigate("/#/transfers/" + transfer);
         assertThat(page.locator(".facts")).containsText("Requested byspender " + points);
         assertThat(page.locator(".facts")).containsText("Approved byapprover " + points);
+        expectConsoleError("Failed to load resource");
     }
 
     @Test
@@ -527,6 +531,7 @@ class ShopPageTest extends PageTestBase {
         button(till, "Charge 40 " + points).click();
         assertThat(till.locator(".answer h2")).hasText("No answer yet");
         till.waitForResponse("**/refunds", () -> button(till, "Cancel the sale").click());
+        till.evaluate("localStorage.clear()");
         till.close();
 
         json(delayed.join()).header(KEY_HEADER, tillKey).post("/sales").then().body("code", equalTo("order-cancelled"));

@@ -14,7 +14,7 @@ import java.util.Objects;
 
 /** Shows approvals. */
 @Singleton
-final class ApprovalPresenter {
+public final class ApprovalPresenter {
 
     /** The {@code kind} of an approval that has operations. */
     private static final String ASSETS = "assets";
@@ -28,7 +28,7 @@ final class ApprovalPresenter {
         this.presenter = presenter;
     }
 
-    PaymentViews.ApprovalView view(Approval approval) {
+    public PaymentViews.ApprovalView view(Approval approval) {
         PaymentBodies.NewTransfer body = bodies.read(approval);
         ApprovalOperations awaiting = approval.operations();
         String address = Objects.requireNonNull(body.recipient()).strip();

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Submits the requests that become one transfer, with their notes. Thread-safe. */
 @Singleton
-final class TransferRequests {
+public final class TransferRequests {
     private final KeyedPayments keyed;
     private final TransferSubmitter transfers;
     private final CoinReader coins;
@@ -45,7 +45,7 @@ final class TransferRequests {
     }
 
     /** Pays the coin or an asset. */
-    TransferSubmitter.Result pay(
+    public TransferSubmitter.Result pay(
             Wallet wallet, int account, @Nullable String key, PaymentBodies.NewTransfer body, String actor) {
         String asset = body.asset();
         Supplier<PaymentBodies.NewTransfer> ofCoin = () -> asset == null ? body : body.ofCoin();

@@ -1,4 +1,4 @@
-package dev.rensa.wallet.api.payment;
+package dev.rensa.wallet.api.batch;
 
 import dev.rensa.protocol.api.Problem;
 import dev.rensa.service.http.ProblemMappers;
@@ -7,8 +7,11 @@ import dev.rensa.wallet.api.common.RequestReader;
 import dev.rensa.wallet.api.common.WalletLookup;
 import dev.rensa.wallet.api.load.RequestAdmission;
 import dev.rensa.wallet.api.load.RequestProgress;
+import dev.rensa.wallet.api.payment.TransferRequests;
 import dev.rensa.wallet.payment.TransferSubmitter;
+import dev.rensa.wallet.policy.Approval;
 import dev.rensa.wallet.problem.WalletProblem;
+import dev.rensa.wallet.transfer.Acceptance;
 import dev.rensa.wallet.transfer.RequestLoad;
 import io.quarkus.virtual.threads.VirtualThreads;
 import jakarta.inject.Singleton;
@@ -51,7 +54,9 @@ final class BatchSubmitter {
 
     /** What has become of an item. */
     sealed interface Outcome {
-        record Submitted(TransferSubmitter.Result result) implements Outcome {}
+        record Accepted(Acceptance acceptance) implements Outcome {}
+
+        record NeedsApproval(Approval approval) implements Outcome {}
 
         record Refused(Problem problem) implements Outcome {}
     }
@@ -107,11 +112,15 @@ final class BatchSubmitter {
             if (!scope.permits(item.walletId())) {
                 throw WalletLookup.unknownWallet();
             }
-            return new Outcome.Submitted(progress.watch(
+            TransferSubmitter.Result result = progress.watch(
                     "createTransfers",
                     () -> item.walletId() + " " + actor,
                     () -> admission.admit(() -> pay(item, actor)),
-                    TransferSubmitter.Result::isReplayed));
+                    TransferSubmitter.Result::isReplayed);
+            return switch (result) {
+                case TransferSubmitter.Result.Accepted(var acceptance) -> new Outcome.Accepted(acceptance);
+                case TransferSubmitter.Result.NeedsApproval(var approval) -> new Outcome.NeedsApproval(approval);
+            };
         } catch (Exception e) {
             return new Outcome.Refused(problems.problem(e).problem());
         }

@@ -1,4 +1,4 @@
-package dev.rensa.wallet.api.payment;
+package dev.rensa.wallet.api.batch;
 
 import static dev.rensa.wallet.transfer.recovery.RecoveryNeed.COMPLETE_HISTORY;
 import static dev.rensa.wallet.transfer.recovery.RecoveryNeed.NEXT_NONCE;
@@ -7,8 +7,10 @@ import static dev.rensa.wallet.transfer.recovery.RecoveryNeed.REFUSAL;
 import dev.rensa.service.http.ProblemException;
 import dev.rensa.wallet.api.caller.Caller;
 import dev.rensa.wallet.api.common.RequestTrace;
+import dev.rensa.wallet.api.payment.ApprovalPresenter;
+import dev.rensa.wallet.api.payment.PaymentViews;
+import dev.rensa.wallet.api.payment.TransferPresenter;
 import dev.rensa.wallet.api.waiting.Waits;
-import dev.rensa.wallet.payment.TransferSubmitter;
 import dev.rensa.wallet.problem.WalletProblem;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferId;
@@ -104,7 +106,7 @@ public class TransferBatchResource {
         List<BatchSubmitter.Outcome> outcomes = submitter.submit(body.transfers(), caller.scope(), caller.actor());
         Map<TransferId, Transfer> accepted = new HashMap<>();
         for (BatchSubmitter.Outcome outcome : outcomes) {
-            if (outcome instanceof BatchSubmitter.Outcome.Submitted(TransferSubmitter.Result.Accepted(var it))) {
+            if (outcome instanceof BatchSubmitter.Outcome.Accepted(var it)) {
                 accepted.put(it.transfer().id(), it.transfer());
             }
         }
@@ -136,10 +138,10 @@ public class TransferBatchResource {
             List<BatchSubmitter.Outcome> outcomes, Function<Transfer, PaymentViews.TransferView> viewOf) {
         return outcomes.stream()
                 .map(outcome -> switch (outcome) {
-                    case BatchSubmitter.Outcome.Submitted(TransferSubmitter.Result.Accepted(var it)) ->
+                    case BatchSubmitter.Outcome.Accepted(var it) ->
                         new BatchBodies.BatchResultView(
                                 ACCEPTED, it.replayed(), viewOf.apply(it.transfer()), null, null);
-                    case BatchSubmitter.Outcome.Submitted(TransferSubmitter.Result.NeedsApproval(var it)) ->
+                    case BatchSubmitter.Outcome.NeedsApproval(var it) ->
                         new BatchBodies.BatchResultView(ACCEPTED, false, null, approvals.view(it), null);
                     case BatchSubmitter.Outcome.Refused(var problem) ->
                         new BatchBodies.BatchResultView(

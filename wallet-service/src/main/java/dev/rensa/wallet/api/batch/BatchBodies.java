@@ -1,13 +1,16 @@
-package dev.rensa.wallet.api.payment;
+package dev.rensa.wallet.api.batch;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.rensa.protocol.api.Problem;
 import dev.rensa.wallet.api.common.WalletInputs;
+import dev.rensa.wallet.api.payment.PaymentBodies;
+import dev.rensa.wallet.api.payment.PaymentViews;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Pattern;
 import jakarta.validation.constraints.Size;
 import java.util.List;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
 /** The request and the response of a batch of transfers. */
@@ -43,5 +46,7 @@ public final class BatchBodies {
             boolean replayed,
             PaymentViews.@Nullable TransferView transfer,
             PaymentViews.@Nullable ApprovalView approval,
-            @Nullable Problem problem) {}
+
+            @Schema(ref = "Problem", implementation = Object.class) @Nullable
+            Problem problem) {}
 }
