@@ -112,11 +112,14 @@ class MoveInIT {
                 .POST(HttpRequest.BodyPublishers.noBody())
                 .build();
         try (HttpClient http = HttpClient.newHttpClient()) {
-            String answer =
-                    http.send(close, HttpResponse.BodyHandlers.ofString()).body();
-            assertThat(new ObjectMapper().readTree(answer).path("code").asText())
-                    .as(answer)
-                    .isEqualTo("idempotency-key-paid");
+            // The wallet answers `busy` while it searches for lost accounts.
+            Patience.await().untilAsserted(() -> {
+                String answer =
+                        http.send(close, HttpResponse.BodyHandlers.ofString()).body();
+                assertThat(new ObjectMapper().readTree(answer).path("code").asText())
+                        .as(answer)
+                        .isEqualTo("idempotency-key-paid");
+            });
         }
     }
 
