@@ -290,26 +290,18 @@ class HoldPageTest extends PageTestBase {
                                 brief,
                                 WalletSteps.address(bakery),
                                 now.plusHours(hours).toLocalDate()));
-        mineUntil(
-                chain,
-                "/transfers/"
-                        + place(
-                                bakery,
-                                inn,
-                                "'asset':'%s','quantity':'40','lastDay':'%s'"
-                                        .formatted(brief, now.plusHours(hours).toLocalDate())),
-                "state",
-                "final");
+        String placed = place(bakery, inn, 1_800, "'asset':'%s','quantity':'40'".formatted(brief));
+        mineUntil(chain, "/transfers/" + placed, "state", "final");
+        String hold = when().get("/transfers/" + placed).path("operations[0].hold.id");
         chain.moveClockTo(now.plusHours(2).toInstant());
-        Page page = open("en", ColorScheme.LIGHT, DESKTOP);
-        String hold =
-                when().get("/wallets/" + inn + "/holds?direction=incoming").path("holds[0].id");
-        String release = given().contentType(ContentType.JSON)
+        // The wallet may release the late hold first.
+        given().contentType(ContentType.JSON)
                 .header("Idempotency-Key", "release")
                 .body("{}")
-                .post("/wallets/" + inn + "/holds/" + hold + "/release")
-                .path("id");
-        mineUntil(chain, "/transfers/" + release, "state", "final");
+                .post("/wallets/" + inn + "/holds/" + hold + "/release");
+        mineUntil(chain, "/wallets/" + bakery + "/holds", "holds.size()", 0);
+        chain.mine(FakeNetwork.CONFIRMATIONS);
+        Page page = open("en", ColorScheme.LIGHT, DESKTOP);
         WalletSteps.awaitBooks(bakery, chain);
 
         look(page, "/wallets/" + bakery, bakeryName, null);
@@ -363,10 +355,14 @@ class HoldPageTest extends PageTestBase {
 
     /** Requests a hold. Its fields are JSON, in which a single quote stands for a double one. */
     private static String place(String payer, String payee, String fields) {
+        return place(payer, payee, 86_400, fields);
+    }
+
+    private static String place(String payer, String payee, int seconds, String fields) {
         return given().contentType(ContentType.JSON)
                 .header("Idempotency-Key", UUID.randomUUID().toString())
-                .body("{'recipient':'%s','seconds':86400,%s}"
-                        .formatted(WalletSteps.address(payee), fields)
+                .body("{'recipient':'%s','seconds':%d,%s}"
+                        .formatted(WalletSteps.address(payee), seconds, fields)
                         .replace('\'', '"'))
                 .post("/wallets/" + payer + "/holds")
                 .then()
