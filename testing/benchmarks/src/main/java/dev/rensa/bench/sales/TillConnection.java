@@ -3,6 +3,7 @@ package dev.rensa.bench.sales;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.BufferedInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -60,7 +61,7 @@ final class TillConnection implements AutoCloseable {
             for (int attempt = 1; ; attempt++) {
                 socket.getOutputStream().write(request.getBytes(UTF_8));
                 String status = line();
-                String answer = new String(answers.readNBytes(bodyLength()), UTF_8);
+                String answer = new String(body(), UTF_8);
                 if (status.startsWith("HTTP/1.1 2")) {
                     return answer;
                 }
@@ -77,17 +78,26 @@ final class TillConnection implements AutoCloseable {
         }
     }
 
-    private int bodyLength() throws IOException {
+    private byte[] body() throws IOException {
         int length = -1;
         for (String header = line(); !header.isEmpty(); header = line()) {
             if (header.regionMatches(true, 0, LENGTH, 0, LENGTH.length())) {
                 length = Integer.parseInt(header.substring(LENGTH.length()).strip());
             }
         }
-        if (length < 0) {
-            throw new IOException("an answer of the wallet has no length");
-        }
-        return length;
+        return length < 0 ? chunks() : answers.readNBytes(length);
+    }
+
+    /** The answer to a batch is too long for one piece. */
+    private byte[] chunks() throws IOException {
+        ByteArrayOutputStream all = new ByteArrayOutputStream();
+        int size;
+        do {
+            size = Integer.parseInt(line(), 16);
+            all.write(answers.readNBytes(size));
+            var _ = line();
+        } while (size > 0);
+        return all.toByteArray();
     }
 
     private String line() throws IOException {
