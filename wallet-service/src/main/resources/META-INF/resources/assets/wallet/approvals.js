@@ -7,7 +7,7 @@ import { fillAddress } from "./facts.js";
 import { clicks } from "./forms.js";
 import { holdTitleOf } from "./hold/operations.js";
 import { fillJointAccounts, loadJointAccounts } from "./joint/accounts.js";
-import { fillProposals, loadProposals } from "./joint/proposals.js";
+import { fillProposals, loadOpenAndEnded } from "./joint/proposals.js";
 import { requested, sentence, show, showAll } from "./money.js";
 import { learnNames, nameOf, reloadContacts, showParty, titlesOf, whileDeciding } from "./names.js";
 import { everything, status, symbol } from "./network.js";
@@ -122,8 +122,7 @@ export async function approvalsView() {
 /** Shows the joint accounts and their proposals, and returns how many are open. */
 async function showProposals(parts, titleOf, refresh) {
   const accounts = await loadJointAccounts();
-  const load = async (state, count) => (accounts.length > 0 ? (await loadProposals({ state }, count)).proposals : []);
-  const [open, ended] = await Promise.all([load("open"), load("ended", ENDED_PROPOSALS)]);
+  const { open, ended } = accounts.length > 0 ? await loadOpenAndEnded({}, ENDED_PROPOSALS) : { open: [], ended: [] };
   await fillProposals(parts.proposals, open, titleOf, refresh);
   await fillProposals(parts.endedProposals, ended, titleOf, refresh);
   fillJointAccounts(parts.jointAccounts, accounts);

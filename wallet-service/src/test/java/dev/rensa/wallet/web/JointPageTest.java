@@ -5,6 +5,7 @@ import static io.restassured.RestAssured.when;
 
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
+import com.microsoft.playwright.Route;
 import com.microsoft.playwright.options.AriaRole;
 import com.microsoft.playwright.options.ColorScheme;
 import com.microsoft.playwright.options.FilePayload;
@@ -33,6 +34,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.UUID;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -126,6 +128,25 @@ class JointPageTest extends PageTestBase {
 
         page.navigate("/#/approvals");
         assertThat(card("Pay 10 RNS")).containsText("Roastery" + new Address("rns", SUPPLIER));
+    }
+
+    @Test
+    void shouldShowAProposalOnceThatEndsBetweenTwoRequests() {
+        queue(CAFE, 10, "");
+        assertThat(card("Pay 10 RNS")).containsText("needs signatures");
+        page.route(Pattern.compile("/proposals\\?.*state=ended"), route -> {
+            String open = route.fetch(new Route.FetchOptions()
+                            .setUrl(route.request().url().replace("=ended", "=open")))
+                    .text();
+            route.fulfill(new Route.FulfillOptions()
+                    .setContentType("application/json")
+                    .setBody(open.replace("\"open\"", "\"carried-out\"")));
+        });
+
+        page.reload();
+
+        assertThat(page.locator("[data-part=ended] .card.proposal")).hasCount(1);
+        assertThat(card("Pay 10 RNS")).hasCount(1);
     }
 
     @Test

@@ -7,7 +7,7 @@ import { show } from "../money.js";
 import { labelOf, titlesOf } from "../names.js";
 import { symbol } from "../network.js";
 import { linesOf, pageOf } from "./accounts.js";
-import { fillProposals, fillSigners, loadProposals } from "./proposals.js";
+import { fillProposals, fillSigners, loadOpenAndEnded } from "./proposals.js";
 
 /**
  * @import { Account } from "./terms.js"
@@ -33,17 +33,16 @@ export async function jointAccountView(id, address) {
   const titleOf = titlesOf();
   let shown = ENDED_PER_PAGE;
   const refresh = async () => {
-    const [account, open, ended] = await Promise.all([
+    const [account, { open, ended, hasMore }] = await Promise.all([
       get(path),
-      loadProposals({ state: "open", wallet: id, address }),
-      loadProposals({ state: "ended", wallet: id, address }, shown),
+      loadOpenAndEnded({ wallet: id, address }, shown),
     ]);
     showAccount(parts, account);
-    await fillProposals(parts.open, open.proposals, titleOf, refresh);
-    await fillProposals(parts.ended, ended.proposals, titleOf, refresh);
-    parts.openSection.hidden = open.proposals.length === 0;
-    parts.endedSection.hidden = ended.proposals.length === 0;
-    parts.older.hidden = !ended.hasMore;
+    await fillProposals(parts.open, open, titleOf, refresh);
+    await fillProposals(parts.ended, ended, titleOf, refresh);
+    parts.openSection.hidden = open.length === 0;
+    parts.endedSection.hidden = ended.length === 0;
+    parts.older.hidden = !hasMore;
   };
   setText(parts.wallet, labelOf(await get(wallet)));
   parts.back.href = `#${wallet}`;

@@ -83,6 +83,23 @@ export async function loadProposals(filter, count = Infinity) {
 }
 
 /**
+ * All open proposals, and the newest ended ones. A proposal that ends between the two requests counts as ended.
+ *
+ * @param {{wallet?: string, address?: string}} filter
+ * @param {number} endedCount
+ */
+export async function loadOpenAndEnded(filter, endedCount) {
+  const open = await loadProposals({ ...filter, state: "open" });
+  const ended = await loadProposals({ ...filter, state: "ended" }, endedCount);
+  const over = new Set(ended.proposals.map(pathOf));
+  return {
+    open: open.proposals.filter((proposal) => !over.has(pathOf(proposal))),
+    ended: ended.proposals,
+    hasMore: ended.hasMore,
+  };
+}
+
+/**
  * Shows proposals as the cards of a list. Open ones stand in the order in which they can be carried out.
  *
  * @param {HTMLElement} list
