@@ -103,7 +103,7 @@ public final class OutcomeReader {
             if (tip.isEmpty()) {
                 return false;
             }
-            CanonicalChain chain = nodes.chain().orElseThrow(() -> new NodeUnavailableException("no node is usable"));
+            CanonicalChain chain = chain();
             Coverage reached =
                     account.coverage().tip().equals(tip.get()) ? account.coverage() : follow(account, chain, tip.get());
             if (!reached.tip().equals(tip.get())) {
@@ -175,11 +175,30 @@ public final class OutcomeReader {
     boolean hasReadSince(JointAccount known, long sinceMillis) {
         var _ = step(known, false);
         JointAccount account = accounts.find(known.id()).orElseThrow(JointAccounts::unknown);
-        return !isSearching(account) || !mayLackBlocksSince(account, sinceMillis);
+        return !lacksNewer(account, proposals) && (!isSearching(account) || !mayLackBlocksSince(account, sinceMillis));
     }
 
-    /** Whether a node reports later transactions than the wallet has read.
-     * A position that is not proven is the node's own word, so it says nothing about what the wallet has read. */
+    /** The time of the newest block that was read for an account; 0 if no node shows that block. */
+    long readUntilMillis(JointAccount known) {
+        FollowedBlock tip = accounts.find(known.id()).orElse(known).coverage().tip();
+        try {
+            return chain().block(tip.height())
+                    .filter(block -> block.hash().equals(tip.hash()))
+                    .map(block -> block.header().timestampMillis())
+                    .orElse(0L);
+        } catch (UnknownHistoryException _) {
+            return 0;
+        }
+    }
+
+    private CanonicalChain chain() {
+        return nodes.chain().orElseThrow(() -> new NodeUnavailableException("no node is usable"));
+    }
+
+    /**
+     * Whether a node reports later transactions than the wallet has read. A position that is not proven is the node's own
+     * word, so it says nothing about what the wallet has read.
+     */
     static boolean lacksNewer(JointAccount account, ProposalStore proposals) {
         JointAccount.Claim claim = account.claim();
         AccountPosition position = AccountPosition.of(account, proposals);
@@ -195,13 +214,15 @@ public final class OutcomeReader {
 
     /** Nobody waits for blocks that the answering nodes have deleted. */
     private boolean mayLackBlocksSince(JointAccount account, long sinceMillis) {
-        CanonicalChain chain = nodes.chain().orElseThrow(() -> new NodeUnavailableException("no node is usable"));
+        CanonicalChain chain = chain();
         long from = account.coverage().from();
         try {
-            return chain.block(from - 1)
-                            .filter(newest -> newest.header().timestampMillis() >= sinceMillis)
-                            .isPresent()
-                    && chain.block(Math.max(1, from - MAX_BLOCKS_PER_STEP)).isPresent();
+            Optional<Block> newest = chain.block(from - 1);
+            // A node that is behind does not have the block yet.
+            return newest.isEmpty()
+                    || (newest.get().header().timestampMillis() >= sinceMillis
+                            && chain.block(Math.max(1, from - MAX_BLOCKS_PER_STEP))
+                                    .isPresent());
         } catch (UnknownHistoryException _) {
             return false;
         }

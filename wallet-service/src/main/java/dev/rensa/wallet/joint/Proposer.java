@@ -96,8 +96,7 @@ public final class Proposer {
                 return make(account, request, wanted, (_, _) -> {});
             }
             exchange.pullFromSeveral(account);
-            repeated.catchUp(account);
-            return make(account, request, wanted, repeated::check);
+            return make(account, request, wanted, repeated.catchUp(account));
         });
     }
 

@@ -1,12 +1,11 @@
 package dev.rensa.wallet.joint;
 
-import dev.rensa.protocol.api.StatusView;
 import dev.rensa.protocol.transaction.JointDraft;
 import dev.rensa.service.http.ProblemException;
-import dev.rensa.wallet.node.Nodes;
 import dev.rensa.wallet.problem.WalletProblem;
 import jakarta.inject.Singleton;
 import java.time.Clock;
+import java.util.function.BiConsumer;
 
 /**
  * Keeps a request with an unknown idempotency key from proposing a payment a second time. The ledger and the queue have
@@ -19,36 +18,32 @@ public final class RepeatedPayments {
     private final JointAccountStore accounts;
     private final ProposalStore proposals;
     private final OutcomeReader outcomes;
-    private final Nodes nodes;
     private final Clock clock;
 
-    public RepeatedPayments(
-            JointAccountStore accounts, ProposalStore proposals, OutcomeReader outcomes, Nodes nodes, Clock clock) {
-        this.nodes = nodes;
+    public RepeatedPayments(JointAccountStore accounts, ProposalStore proposals, OutcomeReader outcomes, Clock clock) {
         this.accounts = accounts;
         this.proposals = proposals;
         this.outcomes = outcomes;
         this.clock = clock;
     }
 
-    /** Reads the transactions that {@link #check} needs. It calls nodes, so the account must not be locked. */
-    void catchUp(JointAccount known) {
-        JointAccount account = accounts.find(known.id()).orElseThrow(JointAccounts::unknown);
-        if (!outcomes.hasReadSince(account, sinceMillis())) {
+    /** Reads the recent transactions, and returns the check of a draft. It calls nodes, so the account must not be locked. */
+    BiConsumer<JointAccount, JointDraft> catchUp(JointAccount known) {
+        if (!outcomes.hasReadSince(accounts.find(known.id()).orElseThrow(JointAccounts::unknown), sinceMillis())) {
             throw reading();
         }
+        long readUntilMillis = outcomes.readUntilMillis(known);
+        return (account, draft) -> check(account, draft, readUntilMillis);
     }
 
-    void check(JointAccount account, JointDraft draft) {
+    /** Only blocks that were read show that a twin is late, because an unread one may have paid it. */
+    private void check(JointAccount account, JointDraft draft, long readUntilMillis) {
         if (OutcomeReader.lacksNewer(account, proposals)) {
             throw reading();
         }
         long nextHeight = account.coverage().tip().height() + 1;
-        long earliestMillis = Math.min(
-                clock.millis(),
-                nodes.ledger().map(StatusView.LedgerView::timeMillis).orElse(0L));
         proposals.unrequestedTwins(account, draft, sinceMillis()).stream()
-                .filter(twin -> twin.end() != null || !Drafts.isLate(twin.draft(), nextHeight, earliestMillis))
+                .filter(twin -> twin.end() != null || !Drafts.isLate(twin.draft(), nextHeight, readUntilMillis))
                 .findFirst()
                 .ifPresent(twin -> {
                     throw new ProblemException(

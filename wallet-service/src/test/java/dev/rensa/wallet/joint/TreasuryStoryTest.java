@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rensa.protocol.api.joint.ProposalsView;
+import dev.rensa.protocol.asset.Day;
 import dev.rensa.protocol.crypto.Hash;
 import dev.rensa.protocol.crypto.PrivateKey;
 import dev.rensa.protocol.joint.Ecdsa;
 import dev.rensa.protocol.joint.JointPolicy;
 import dev.rensa.protocol.joint.PolicyRevision;
 import dev.rensa.protocol.money.Amount;
+import dev.rensa.protocol.transaction.AssetOperation;
 import dev.rensa.protocol.transaction.JointProposal;
 import dev.rensa.wallet.fixture.JointMember;
 import dev.rensa.wallet.fixture.WalletBench;
@@ -337,6 +339,24 @@ class TreasuryStoryTest extends Consortium {
         chain.queue().setLie(view -> new ProposalsView(0, view.balance(), 1, null, List.of()));
 
         assertRefused("busy", () -> cafe.propose(pay(Money.COINS, 20), "rent-1"));
+    }
+
+    @Test
+    void shouldNotCallATwinLateThatAnUnreadBlockHasPaid() {
+        AssetOperation.Send send = new AssetOperation.Send(POINT.id(), SUPPLIER, Day.NEVER, 20, "rent");
+        long deadline =
+                chain.mine().header().timestampMillis() + Duration.ofHours(1).toMillis();
+        Hash rent = bank.propose(new Intent.Asset(POINT, send, deadline));
+        look(cafe, hotel);
+        cafe.sign(rent);
+        chain.mine();
+        now = Instant.ofEpochMilli(deadline).plusSeconds(60);
+        chain.moveClockTo(now);
+        chain.mine();
+        chain.queue().setLie(view -> new ProposalsView(0, view.balance(), 0, null, List.of()));
+        hotel.bench().nodes().refresh();
+
+        assertRefused("proposed-before", () -> hotel.propose(new Intent.Asset(POINT, send, 0), "rent-1"));
     }
 
     @Test
