@@ -24,6 +24,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -345,6 +346,18 @@ public final class Nodes {
                 usable.stream().filter(node -> !responsive.contains(node)).toList();
         List<T> answers = callFirstOf(responsive, request);
         return answers.isEmpty() ? callFirstOf(silent, request) : answers;
+    }
+
+    /** The same, but after an answer that suffices it waits only so long for the others. Their calls go on unobserved. */
+    public <T> List<T> callSeveral(Duration patience, Predicate<T> suffices, Function<Node, T> request) {
+        CompletableFuture<List<T>> answers = new CompletableFuture<>();
+        Function<Node, T> limiting = request.andThen(answer -> {
+            if (suffices.test(answer)) {
+                var _ = answers.completeOnTimeout(List.of(answer), patience.toMillis(), TimeUnit.MILLISECONDS);
+            }
+            return answer;
+        });
+        return ParallelCalls.join(answers.completeAsync(() -> callSeveral(limiting), Thread::startVirtualThread));
     }
 
     /** Asks only the best node. Empty if it fails, or has not answered in time. Its call then goes on unobserved. */

@@ -109,7 +109,7 @@ final class StalledTransferCheck {
         }
         return sent.stream()
                 .flatMap(each -> Stream.ofNullable(state.open().current(each.id())))
-                .filter(each -> each.state().isUnderWay() && !LostTransfer.REASON.equals(each.reasonCode()))
+                .filter(each -> each.state().isUnderWay())
                 .filter(each -> state.leases().holds(each.sender()))
                 .toList();
     }

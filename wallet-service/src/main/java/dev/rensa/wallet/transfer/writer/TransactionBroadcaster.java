@@ -35,7 +35,7 @@ public final class TransactionBroadcaster implements AutoCloseable {
     private static final Duration STOP = Duration.ofSeconds(10);
     private static final Duration AFTER_FAILURE = Duration.ofMillis(100);
 
-    /** How long a submission waits for the best node before it asks a second one. */
+    /** How long a submission waits for one node: before it asks a second one, and after another one has accepted it. */
     private static final Duration ONE_NODE_ALONE = Duration.ofSeconds(1);
 
     /** A full batch of coin transfers fits. One of assets could exceed the body limit of a node many times. */
@@ -152,7 +152,7 @@ public final class TransactionBroadcaster implements AutoCloseable {
                 throw e;
             }
         };
-        List<BatchView> answers = isOneNodeEnough() ? submitOnce(transfers, call) : nodes.callSeveral(call);
+        List<BatchView> answers = isOneNodeEnough() ? submitOnce(transfers, call) : submitToSeveral(call);
         NodeUnavailableException why = failure.get();
         if (!answers.isEmpty()) {
             results.record(report(transfers, answers));
@@ -177,9 +177,13 @@ public final class TransactionBroadcaster implements AutoCloseable {
             outbox.copies().sentOnce(transfers);
             return List.of(first.get());
         }
-        return Stream.concat(nodes.callSeveral(call).stream(), first.stream())
+        return Stream.concat(submitToSeveral(call).stream(), first.stream())
                 .limit(Nodes.SUBMISSION_COPIES)
                 .toList();
+    }
+
+    private List<BatchView> submitToSeveral(Function<Node, BatchView> call) {
+        return nodes.callSeveral(ONE_NODE_ALONE, answer -> answer.rejections().isEmpty(), call);
     }
 
     /** No node checked the transactions. */

@@ -73,9 +73,10 @@ class SecondCopiesTest {
         CompletableFuture<Boolean> end = new CompletableFuture<>();
         best.holdSubmissionsUntil(end);
         try {
-            bench.pay(bench.faucet(), SHOP, 5, "tea").join();
+            submit("tea");
+            submit("cake");
 
-            Patience.until("the other node has it", () -> chain.mempoolSize() == 1);
+            assertThat(chain.mempoolSize()).isEqualTo(2);
         } finally {
             end.complete(true);
         }
