@@ -43,7 +43,8 @@ public final class UpOptions {
     @Option(
             names = "--rules",
             paramLabel = "N",
-            description = "of new validators: 4 has joint accounts and holds (default), 3 refunds, 2 assets")
+            description =
+                    "of new validators: 5 has changing signers (default), 4 joint accounts and holds, 3 refunds, 2 assets")
     @Nullable
     Integer rules;
 
