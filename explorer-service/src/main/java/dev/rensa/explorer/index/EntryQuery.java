@@ -44,8 +44,8 @@ final class EntryQuery {
     private final String isCoin;
     private final String isJointCoin;
 
-    /** One condition for each version of a coin transfer, because each has its own index of pairs. */
-    private final List<String> coinVersions;
+    /** Each version of a coin transfer has its own index of pairs. SQLite would prefer that of recipients. */
+    private final List<String> pairIndexes;
 
     private final PublicKey key;
     private final EntryFilter filter;
@@ -58,9 +58,13 @@ final class EntryQuery {
 
     EntryQuery(Dialect dialect, PublicKey key, EntryFilter filter) {
         this.isCoin = ExplorerDatabase.isCoin(dialect);
-        this.coinVersions =
-                List.of(isCoin, ExplorerDatabase.isJointCoin(dialect), ExplorerDatabase.isRevisedCoin(dialect));
-        this.isJointCoin = "(" + String.join(" OR ", coinVersions.subList(1, coinVersions.size())) + ")";
+        String isFirstJoint = ExplorerDatabase.isJointCoin(dialect);
+        String isRevised = ExplorerDatabase.isRevisedCoin(dialect);
+        this.isJointCoin = "(" + isFirstJoint + " OR " + isRevised + ")";
+        this.pairIndexes = List.of(
+                dialect.through("transfer", "transfer_by_pair") + " WHERE " + isCoin,
+                dialect.through("transfer", "transfer_by_joint_pair") + " WHERE " + isFirstJoint,
+                dialect.through("transfer", "transfer_by_revised_pair") + " WHERE " + isRevised);
         this.key = key;
         this.filter = filter;
     }
@@ -156,8 +160,8 @@ final class EntryQuery {
                     "operation_memo JOIN transfer USING (place) WHERE memo = ? AND " + isJointCoin + " AND " + parties,
                     List.of(Rows.utf8(memo), keys)));
         } else if (other != null) {
-            for (String kind : coinVersions) {
-                String pair = "transfer WHERE " + kind + " AND " + SENDER + " AND " + RECIPIENT;
+            for (String index : pairIndexes) {
+                String pair = index + " AND " + SENDER + " AND " + RECIPIENT;
                 sources.add(new Source(pair, List.of(side(key), side(other))));
                 sources.add(new Source(pair, List.of(side(other), side(key))));
             }

@@ -76,6 +76,11 @@ class AccountHistoryTest {
                     .withEmpty(1);
         }
         TestDatabase database = database();
+        index(chain, database);
+        return database.accountHistory();
+    }
+
+    static void index(TestChain chain, TestDatabase database) {
         try (ExecutorService executor = Executors.newVirtualThreadPerTaskExecutor()) {
             ChainIndexer indexer = new ChainIndexer(
                     new TestWatch(new FakeNode(1, chain)).directory(), database.store(), executor, System::nanoTime);
@@ -83,6 +88,5 @@ class AccountHistoryTest {
                 // Until it is there.
             }
         }
-        return database.accountHistory();
     }
 }

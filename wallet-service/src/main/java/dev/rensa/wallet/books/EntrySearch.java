@@ -3,9 +3,11 @@ package dev.rensa.wallet.books;
 import dev.rensa.protocol.crypto.Bytes32;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.crypto.TransactionId;
+import dev.rensa.service.books.EntryKind;
 import dev.rensa.service.books.Posting;
 import dev.rensa.service.database.Dialect;
 import dev.rensa.service.database.Sql;
+import dev.rensa.wallet.asset.AssetChoice;
 import dev.rensa.wallet.entry.Entry;
 import dev.rensa.wallet.key.Wallet;
 import dev.rensa.wallet.key.WalletId;
@@ -23,13 +25,16 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.LongFunction;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the entries of a filter, the newest first. For example, for {@code memo=rent&kind=payment}:
  *
  * <ol>
- *   <li>The most selective index gives the places of the next candidates. Here only the memo has one.
+ *   <li>The most selective index gives the places of the next candidates. Here only the memo has one. Without an index,
+ *       the database skips the entries of other kinds and assets.
  *   <li>Their rows are read, and merged with the expiries of the same time if the filter can accept those.
  *   <li>The filter tests each entry, whichever index has found it.
  *   <li>That repeats until the page is full, or {@link #MAX_TESTED} candidates were tested.
@@ -45,6 +50,9 @@ public final class EntrySearch {
             "kind >= 7 AND kind <= 11" + " AND (substr(memo, length(memo) - 32, 1) = ' ' OR memo LIKE '% part % of %')";
 
     private static final int PREFIX_BYTES = 4;
+
+    /** The database may skip so many entries for each candidate. That takes about as long as testing two. */
+    private static final int SKIPPED_PER_CANDIDATE = 50;
 
     private record Book(int id, boolean hasExpiry) {}
 
@@ -132,15 +140,44 @@ public final class EntrySearch {
             byIndex.add(ofBooks(books, untilPlace, count));
         }
         if (byIndex.isEmpty()) {
-            return numbers(
-                    "SELECT place FROM book_entry WHERE place >= ? AND place < ? ORDER BY place DESC LIMIT ?",
-                    fromPlace,
-                    untilPlace,
-                    count);
+            return inOrder(null, fromPlace, untilPlace, count);
         }
         // Each list has all matches of the range that it covers, so the one that reaches furthest back is the best.
         return Collections.min(
                 byIndex, Comparator.comparingLong(places -> places.size() < count ? -1 : Collections.min(places)));
+    }
+
+    /**
+     * The highest places of one book, or of all. The database skips other kinds and assets, but only in the first part of
+     * the range, which bounds its time. After that part, every entry is a candidate.
+     */
+    private List<Long> inOrder(@Nullable Integer book, long lowest, long untilPlace, int count) throws SQLException {
+        String select = "SELECT place FROM book_entry AS e WHERE "
+                + (book == null ? "place >= ? AND place < ?" : "(book, place) >= (?, ?) AND (book, place) < (?, ?)");
+        String order = " ORDER BY " + (book == null ? "" : "book DESC, ") + "place DESC LIMIT " + count;
+        LongFunction<List<?>> downTo =
+                low -> book == null ? List.of(low, untilPlace) : List.of(book, low, book, untilPlace);
+        EntryKind kind = filter.kind();
+        AssetChoice assets = book == null ? filter.assets() : AssetChoice.EVERYTHING;
+        String wanted = "";
+        if (kind != null) {
+            // Points that return to an expired lot are stored as a release.
+            EntryKind stored = kind == EntryKind.EXPIRY ? EntryKind.RELEASE : kind;
+            wanted += " AND kind + 0 IN (" + kind.number() + ", " + stored.number() + ")";
+        }
+        boolean hasOneAsset = assets.asset() != null || !assets.withAssets();
+        if (hasOneAsset) {
+            wanted += " AND (SELECT asset FROM book WHERE id = e.book) = ?";
+        }
+        if (wanted.isEmpty()) {
+            return numbers(select + order, downTo.apply(lowest));
+        }
+        List<Long> beyond = numbers(select + order + " OFFSET " + SKIPPED_PER_CANDIDATE * count, downTo.apply(lowest));
+        List<Long> matches = numbers(
+                select + wanted + order,
+                downTo.apply(beyond.isEmpty() ? lowest : beyond.getFirst() + 1),
+                hasOneAsset ? List.of(BookRows.bytes(assets.asset())) : List.of());
+        return Stream.concat(matches.stream(), beyond.stream()).limit(count).toList();
     }
 
     private List<Long> ofCounterparty(PublicKey other, long untilPlace, int count) throws SQLException {
@@ -207,14 +244,7 @@ public final class EntrySearch {
             if (book.getKey() < lowest) {
                 break;
             }
-            places.addAll(numbers(
-                    "SELECT place FROM book_entry WHERE (book, place) >= (?, ?) AND (book, place) < (?, ?)"
-                            + " ORDER BY book DESC, place DESC LIMIT ?",
-                    book.getValue(),
-                    lowest,
-                    book.getValue(),
-                    untilPlace,
-                    count));
+            places.addAll(inOrder(book.getValue(), lowest, untilPlace, count));
             while (places.size() > count) {
                 places.removeFirst();
             }

@@ -34,6 +34,11 @@ public enum Dialect {
         return this == POSTGRESQL ? text + " COLLATE \"C\"" : text;
     }
 
+    /** A table that is read through an index. PostgreSQL has statistics, and finds the index by itself. */
+    public String through(String table, String index) {
+        return this == SQLITE ? table + " INDEXED BY " + index : table;
+    }
+
     /** An expression for the bytes of a column, followed by those of a parameter. */
     public String appendBytes(String column) {
         return this == POSTGRESQL ? column + " || ?" : "CAST(" + column + " || ? AS BLOB)";

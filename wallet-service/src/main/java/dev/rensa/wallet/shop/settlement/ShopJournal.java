@@ -27,7 +27,7 @@ record ShopJournal(PaymentLists lists, BlockHash network, Account shop, AssetId 
         PaymentFilter filter = new PaymentFilter(
                 network,
                 List.of(shop.wallet().value()),
-                AssetChoice.EVERYTHING,
+                AssetChoice.only(asset),
                 null,
                 null,
                 null,

@@ -34,9 +34,8 @@ public final class IndexReader {
         return dialect;
     }
 
-    /** A table that is read through an index. PostgreSQL finds the index by itself. */
     String through(String table, String index) {
-        return dialect == Dialect.SQLITE ? table + " INDEXED BY " + index : table;
+        return dialect.through(table, index);
     }
 
     /** The condition that lets the index of a term's column be used. */

@@ -49,7 +49,7 @@ public final class NameIndex {
     }
 
     private static String unindexed(Dialect dialect) {
-        return (dialect == Dialect.SQLITE ? "wallet INDEXED BY wallet_unindexed" : "wallet") + " WHERE " + UNINDEXED;
+        return dialect.through("wallet", "wallet_unindexed") + " WHERE " + UNINDEXED;
     }
 
     /** Skips a name that has changed since it was read, so that an erased name cannot return. */

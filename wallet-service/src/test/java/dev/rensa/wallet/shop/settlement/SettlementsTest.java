@@ -19,10 +19,15 @@ import dev.rensa.wallet.fixture.TestDatabase;
 import dev.rensa.wallet.fixture.WalletBench;
 import dev.rensa.wallet.key.Account;
 import dev.rensa.wallet.key.TestWallets;
+import dev.rensa.wallet.listing.PaymentLists;
 import dev.rensa.wallet.node.Assets;
 import dev.rensa.wallet.received.ReceivedStore;
 import dev.rensa.wallet.store.JdbcPaymentLists;
+import dev.rensa.wallet.transfer.Transfer;
+import dev.rensa.wallet.transfer.TransferState;
+import java.lang.reflect.Proxy;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -91,6 +96,29 @@ class SettlementsTest {
         assertThat(today.differsFromNode()).isFalse();
         assertThat(today(50, 0).differsFromNode()).isTrue();
         assertThat(today(50, 0).sums()).isEqualTo(new Settlement.Sums(6, 50, 159));
+    }
+
+    @Test
+    void shouldNotReadTheCoinsThatTheShopHasReceived() {
+        watchTheShop();
+        Transfer coins = bench.pay(bench.faucet(), SHOP, 5, "tea").join().transfer();
+        bench.runUntil(() -> bench.isIn(coins, TransferState.FINAL));
+        sell(SHOP, 50);
+        readAll();
+        PaymentLists real = new JdbcPaymentLists(bench.database());
+        List<Object> read = new ArrayList<>();
+        PaymentLists noting = (PaymentLists) Proxy.newProxyInstance(
+                getClass().getClassLoader(), new Class<?>[] {PaymentLists.class}, (_, method, arguments) -> {
+                    List<?> page = (List<?>) method.invoke(real, arguments);
+                    read.addAll(page);
+                    return page;
+                });
+
+        assertThat(new ShopJournal(noting, chain.network(), shop, issuer.asset(), chain.height())
+                        .between(0, chain.timeMillis() + 1))
+                .extracting(ShopEntry::amount)
+                .containsExactly(50L);
+        assertThat(read).hasSize(1);
     }
 
     @Test

@@ -10,6 +10,7 @@ import dev.rensa.protocol.money.Amount;
 import dev.rensa.protocol.transaction.AssetOperation;
 import dev.rensa.protocol.transaction.AssetOperation.Issue;
 import dev.rensa.protocol.transaction.ShopMark;
+import dev.rensa.service.books.EntryKind;
 import dev.rensa.service.books.Posting;
 import dev.rensa.service.database.Sql;
 import dev.rensa.wallet.asset.OperationList;
@@ -38,6 +39,9 @@ import java.util.stream.IntStream;
 
 /** The rows of {@link SearchTest}. Payment n is made at millisecond n, in block n. */
 final class SearchRows {
+
+    /** The entries that are fees. Three lie where the first step of a search ends its skipping. */
+    static final List<Long> FEES = List.of(4_601L, 4_600L, 4_599L, 2_000L, 1L);
 
     /** Its block has the time of block 15. */
     static final int BACKDATED = 25;
@@ -98,7 +102,7 @@ final class SearchRows {
                 n -> Sql.values(
                         Posting.firstPlace(n),
                         n == 10 ? n : 0,
-                        2,
+                        (FEES.contains((long) n) ? EntryKind.FEE : EntryKind.PAYMENT).number(),
                         1,
                         n,
                         n == 10 ? "rent" : "dues",

@@ -9,6 +9,7 @@ import dev.rensa.protocol.crypto.Hash;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.crypto.TransactionId;
 import dev.rensa.service.books.BookPeriod;
+import dev.rensa.service.books.EntryKind;
 import dev.rensa.service.books.Posting;
 import dev.rensa.wallet.asset.AssetChoice;
 import dev.rensa.wallet.books.BookBlock;
@@ -74,6 +75,9 @@ class SearchTest {
     private static final List<String> ALL = List.of();
     private static final List<String> SHOP = List.of("w0");
     private static final int PAGE = 7;
+
+    /** The work of passing all entries once, without reading their blocks and books. */
+    private static final int SKIPPING = 10 * ROWS;
 
     Connection connection;
     WalletDatabase database;
@@ -281,6 +285,19 @@ class SearchTest {
         assertThat(stamp).isPositive();
     }
 
+    @Test
+    void shouldLetTheDatabaseSkipEntriesOfOtherKindsAndAssets() {
+        for (List<WalletId> wallets : List.of(List.<WalletId>of(), List.of(new WalletId("w0")))) {
+            EntryFilter fees = new EntryFilter(
+                    wallets, null, AssetChoice.COINS, EntryKind.FEE, null, null, null, BookPeriod.ALWAYS);
+            EntryFilter points =
+                    new EntryFilter(wallets, null, AssetChoice.only(POINT), null, null, null, null, BookPeriod.ALWAYS);
+
+            assertThat(within(SKIPPING, () -> firstPage(fees))).isEqualTo(SearchRows.FEES);
+            assertThat(within(SKIPPING, () -> firstPage(points))).isEmpty();
+        }
+    }
+
     private static EntryFilter withCounterparty(int number) {
         return new EntryFilter(
                 List.of(), null, AssetChoice.EVERYTHING, null, null, SearchRows.key(number), null, BookPeriod.ALWAYS);
@@ -299,10 +316,14 @@ class SearchTest {
                 period));
     }
 
-    /** The times of the first page. */
     private List<Long> entries(EntryFilter filter) {
-        return cheaply(() -> database.snapshot(
-                        sql -> new EntrySearch(sql, database.dialect(), filter).page(null, PAGE, ROWS)))
+        return cheaply(() -> firstPage(filter));
+    }
+
+    /** The times of its entries. */
+    private List<Long> firstPage(EntryFilter filter) {
+        return database
+                .snapshot(sql -> new EntrySearch(sql, database.dialect(), filter).page(null, PAGE, ROWS))
                 .entries()
                 .stream()
                 .map(Entry::atMillis)
@@ -336,9 +357,13 @@ class SearchTest {
     }
 
     private <T> T cheaply(Supplier<T> lookup) {
+        return within(ROWS / 2, lookup);
+    }
+
+    private <T> T within(long rows, Supplier<T> lookup) {
         long before = work();
         T result = lookup.get();
-        assertThat(work() - before).as("rows read for %s", result).isLessThan(ROWS / 2);
+        assertThat(work() - before).as("rows read for %s", result).isLessThan(rows);
         return result;
     }
 
