@@ -35,7 +35,9 @@ record ShopJournal(PaymentLists lists, BlockHash network, Account shop, AssetId 
         return Stream.iterate(
                         lists.received(filter, shop.key(), null, PAGE),
                         page -> !page.isEmpty(),
-                        page -> lists.received(filter, shop.key(), page.getLast(), PAGE))
+                        page -> page.size() < PAGE
+                                ? List.of()
+                                : lists.received(filter, shop.key(), page.getLast(), PAGE))
                 .flatMap(List::stream)
                 .filter(payment -> payment.height() <= height)
                 .flatMap(payment -> ShopEntry.in(payment, asset).stream());

@@ -241,7 +241,9 @@ public final class TransferSearch {
                 new Source(
                         reader.through("payout", "payout_by_any_key")
                                 + " CROSS JOIN payout_transfer AS paid CROSS JOIN sent",
-                        "sent.id",
+                        // The expression keeps PostgreSQL from reading the lines of all payouts in the order of their
+                        // ids.
+                        "substr(sent.id, 1)",
                         new Conditions()
                                 .and("COALESCE(payout.former_key, payout.idempotency_key) = ?", key)
                                 .among("payout.wallet_id", filter.wallets())
