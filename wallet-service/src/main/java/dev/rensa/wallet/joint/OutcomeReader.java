@@ -178,17 +178,13 @@ public final class OutcomeReader {
         return !lacksNewer(account, proposals) && (!isSearching(account) || !mayLackBlocksSince(account, sinceMillis));
     }
 
-    /** The time of the newest block that was read for an account; 0 if no node shows that block. */
+    /** The time of the newest block that was read for an account; 0 if the best node lacks that block. */
     long readUntilMillis(JointAccount known) {
         FollowedBlock tip = accounts.find(known.id()).orElse(known).coverage().tip();
-        try {
-            return chain().block(tip.height())
-                    .filter(block -> block.hash().equals(tip.hash()))
-                    .map(block -> block.header().timestampMillis())
-                    .orElse(0L);
-        } catch (UnknownHistoryException _) {
-            return 0;
-        }
+        return nodes.ask(node -> node.block(tip.height()))
+                .filter(block -> block.hash().equals(tip.hash()))
+                .map(block -> block.header().timestampMillis())
+                .orElse(0L);
     }
 
     private CanonicalChain chain() {

@@ -46,6 +46,9 @@ public final class RepeatedPayments {
                 .filter(twin -> twin.end() != null || !Drafts.isLate(twin.draft(), nextHeight, readUntilMillis))
                 .findFirst()
                 .ifPresent(twin -> {
+                    if (twin.end() == null && Drafts.isLate(twin.draft(), nextHeight, clock.millis())) {
+                        throw reading();
+                    }
                     throw new ProblemException(
                             WalletProblem.PROPOSED_BEFORE,
                             "the proposal " + twin.digest().toHex()

@@ -357,16 +357,17 @@ public final class Nodes {
             }
             return answer;
         });
-        return ParallelCalls.join(answers.completeAsync(() -> callSeveral(limiting), Thread::startVirtualThread));
+        return ParallelCalls.await(answers, () -> callSeveral(limiting));
     }
 
     /** Asks only the best node. Empty if it fails, or has not answered in time. Its call then goes on unobserved. */
     public <T> Optional<T> callBest(Duration patience, Function<Node, T> request) {
         return usable().stream()
                 .findFirst()
-                .flatMap(node -> ParallelCalls.join(
-                        CompletableFuture.supplyAsync(() -> callOne(node, request), Thread::startVirtualThread)
-                                .completeOnTimeout(Optional.empty(), patience.toMillis(), TimeUnit.MILLISECONDS)));
+                .flatMap(node -> ParallelCalls.await(
+                        new CompletableFuture<Optional<T>>()
+                                .completeOnTimeout(Optional.empty(), patience.toMillis(), TimeUnit.MILLISECONDS),
+                        () -> callOne(node, request)));
     }
 
     private <T> List<T> callFirstOf(List<Node> candidates, Function<Node, T> request) {

@@ -1,12 +1,15 @@
 package dev.rensa.wallet.node;
 
 import dev.rensa.service.node.NodeUnavailableException;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** Calls several nodes at once. */
 final class ParallelCalls {
@@ -23,6 +26,18 @@ final class ParallelCalls {
                     .map(each -> executor.submit(() -> call.apply(each)))
                     .toList();
             return answers.stream().map(ParallelCalls::join).toList();
+        }
+    }
+
+    /** Completes an answer on another thread, and waits for it. The calls may outlast the answer, but not an interrupt. */
+    static <T> T await(CompletableFuture<T> answer, Supplier<T> calls) {
+        List<Thread> caller = new ArrayList<>();
+        try {
+            return join(answer.completeAsync(calls, task -> caller.add(Thread.startVirtualThread(task))));
+        } finally {
+            if (Thread.currentThread().isInterrupted()) {
+                caller.forEach(Thread::interrupt);
+            }
         }
     }
 

@@ -356,6 +356,8 @@ class TreasuryStoryTest extends Consortium {
         chain.queue().setLie(view -> new ProposalsView(0, view.balance(), 0, null, List.of()));
         hotel.bench().nodes().refresh();
 
+        assertRefused("busy", () -> hotel.propose(new Intent.Asset(POINT, send, 0), "rent-1"));
+        look(hotel);
         assertRefused("proposed-before", () -> hotel.propose(new Intent.Asset(POINT, send, 0), "rent-1"));
     }
 
