@@ -241,11 +241,14 @@ public final class TransferSearch {
                 new Source(
                         reader.through("payout", "payout_by_any_key")
                                 + " CROSS JOIN payout_transfer AS paid CROSS JOIN sent",
-                        // The expression keeps PostgreSQL from reading the lines of all payouts in the order of their
-                        // ids.
-                        "substr(sent.id, 1)",
+                        "sent.id",
                         new Conditions()
                                 .and("COALESCE(payout.former_key, payout.idempotency_key) = ?", key)
+                                // PostgreSQL would otherwise read the lines of all payouts to learn that none has the
+                                // key.
+                                .and(
+                                        "EXISTS (SELECT 1 FROM payout AS p WHERE COALESCE(p.former_key, p.idempotency_key) = ?)",
+                                        key)
                                 .among("payout.wallet_id", filter.wallets())
                                 .and("paid.payout_id = payout.id AND sent.id = paid.transfer_id")));
     }
