@@ -67,8 +67,8 @@ final class Delivery {
     }
 
     private Submission deliver() {
-        JsonObject state = node.apply(HttpCall.get("accounts", address));
-        while (state.number("nextNonce") <= proposal.nonce()) {
+        JsonObject state = account();
+        while (!hasUsedTheNonce(state)) {
             boolean isQueued = sendAndSeeQueued();
             mayBePaid = true;
             if (isQueued || state.number("pendingNextNonce") < proposal.nonce()) {
@@ -77,10 +77,18 @@ final class Delivery {
             if (!pause()) {
                 return open(Outcome.NOT_FINAL);
             }
-            state = node.apply(HttpCall.get("accounts", address));
+            state = account();
         }
         long height = state.number("height");
         return ownId().or(() -> search(height)).flatMap(this::judge).orElseGet(() -> open(Outcome.UNKNOWN));
+    }
+
+    private JsonObject account() {
+        return node.apply(HttpCall.get("accounts", address));
+    }
+
+    private boolean hasUsedTheNonce(JsonObject account) {
+        return account.number("nextNonce") > proposal.nonce();
     }
 
     private boolean sendAndSeeQueued() {
@@ -92,7 +100,8 @@ final class Delivery {
             isFirst |= !answer.text("state").equals("known");
             return answer.text("state").equals("queued");
         } catch (RefusalException refusal) {
-            if (!RIVALS.contains(refusal.code())) {
+            // A change of the signers that has just become final is refused for its old signers.
+            if (!RIVALS.contains(refusal.code()) && !hasUsedTheNonce(account())) {
                 throw refusal;
             }
             return false;

@@ -340,6 +340,21 @@ class ProposalTest {
                 .isEqualTo(Submission.Outcome.NOT_FINAL);
     }
 
+    @Test
+    void shouldLookForTheOutcomeIfTheNonceIsUsedJustBeforeARefusal() {
+        JointLedger ledger = JointLedger.over(call -> {
+            if (call.method().equals("POST")) {
+                treasury.nextNonce(1);
+                throw new RefusalException(422, "wrong-policy", "the signers have changed", -1);
+            }
+            return treasury.answer(call);
+        });
+
+        // This node has no receipt, so it can only show that the nonce is used.
+        assertThat(ledger.submit(signed(payment, 0, 1), Patience.BOUND).outcome())
+                .isEqualTo(Submission.Outcome.UNKNOWN);
+    }
+
     /** The account has 600 valid units of an asset that another account issues. */
     private AssetId pointsAtTheNode(boolean isTransferable) {
         AssetId id = new AssetDefinition(
