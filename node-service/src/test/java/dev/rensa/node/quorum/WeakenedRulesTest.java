@@ -14,7 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Tests the search: no scene passes because nothing happens in it, and each property can fail. */
-@Tag("slow")
+@Tag("long")
 class WeakenedRulesTest {
 
     @TempDir
