@@ -39,9 +39,4 @@ public record LinkFaultRequest(
 
     /** Longest time after which a fault or a pause of the miner ends by itself: a day. */
     public static final long MAX_SECONDS = 86_400;
-
-    /** A cut that lasts until it is healed. */
-    public static LinkFaultRequest cut(List<String> nodeKeys) {
-        return new LinkFaultRequest(nodeKeys, true, null, null, null, null, null);
-    }
 }
