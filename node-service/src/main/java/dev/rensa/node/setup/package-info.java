@@ -1,5 +1,4 @@
-/// Commands of the node's program that make a network of one's own, and that verify receipts. They need no data
-/// directory.
+/// Commands of the node's program that make a network of one's own. They need no data directory.
 ///
 /// **The accounts of another network are computed from its blocks.** The API returns only single accounts. Balances
 /// follow from the blocks, so the copy needs only the node's HTTP port. Nonces start at zero again. That is safe
