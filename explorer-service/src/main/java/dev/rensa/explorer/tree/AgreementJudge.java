@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /** Compares the nodes' tips on the tree. Work decides which chain is best; height does not count. */
@@ -109,6 +110,7 @@ final class AgreementJudge {
         if (home == null
                 && parting == null
                 && !branches.isEmpty()
+                && !branches.getFirst().heights.contains(head.height())
                 && !(known && branches.getFirst().reachesDownTo(head))) {
             // The tree lacks this tip or a block above it, so there is no evidence of a fork.
             home = branches.getFirst();
@@ -144,7 +146,10 @@ final class AgreementJudge {
         private final Head tip;
         private final Set<BlockHash> hashes = new HashSet<>();
 
-        /** The height of the parent of the lowest of these blocks. */
+        /** The heights of these blocks. Another block of such a height shows a fork, also before it is fetched. */
+        private final Set<Long> heights = new HashSet<>();
+
+        /** The height of the parent of the lowest block that the tree has. */
         private long reachedHeight = Long.MAX_VALUE;
 
         /** Where it leaves the best chain, if that is below the tree: a node that leaves it there is taken to be on it too. */
@@ -163,6 +168,9 @@ final class AgreementJudge {
             if (hashes.addAll(ancestry)) {
                 reachedHeight = Math.min(reachedHeight, head.height() - ancestry.size());
             }
+            hashes.add(head.hash());
+            heights.add(head.height());
+            LongStream.range(0, ancestry.size()).forEach(below -> heights.add(head.height() - below));
         }
 
         boolean reachesDownTo(Head other) {

@@ -96,6 +96,23 @@ class AgreementTest {
                 .isEqualTo(State.SPLIT);
     }
 
+    @Test
+    void shouldSeeASplitInTwoTipsOfOneHeightThatAreNotFetchedYet() {
+        assertThat(stateWithout(OTHER.height(), new FakeNode(1, TRUNK.withEmpty(2)), new FakeNode(2, OTHER)))
+                .isEqualTo(State.SPLIT);
+    }
+
+    @Test
+    void shouldSeeASplitInATipThatIsNotFetchedYetBesideAKnownBlock() {
+        TestWatch watch = new TestWatch(new FakeNode(1, LONG), new FakeNode(2, OTHER), new FakeNode(3, OTHER)).tick();
+        TreeSnapshot onlyLong = new TestWatch(new FakeNode(1, LONG)).tick().tree().snapshot();
+
+        Agreement agreement = AgreementJudge.judge(watch.directory().views(), onlyLong, _ -> Optional.empty());
+
+        assertThat(agreement.state()).isEqualTo(State.SPLIT);
+        assertThat(agreement.branches()).extracting(branch -> branch.nodes().size()).containsExactly(1, 2);
+    }
+
     @ParameterizedTest(
             name = "a validator lacks a block of 10 ms later, and the tree lacks the block {0} above it: {1}")
     @CsvSource({"0, ONE", "1, LAGGING"})
