@@ -53,6 +53,7 @@ class BenchIT {
                 .containsPattern(withRange("payments, 8 clients with batches of 100, PostgreSQL"))
                 .containsPattern(withRange("payments, 1 client, each: commits of the wallet, PostgreSQL"))
                 .containsPattern(withRange("payments, 256 clients, each: syncs of the ledgers, PostgreSQL"))
+                .containsPattern(withRange("all services' CPU time per second without payments, PostgreSQL"))
                 .containsPattern(withRange("time to final at 50 payments/s, p99, PostgreSQL"));
     }
 

@@ -7,7 +7,7 @@ import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
 
 /** One figure in all rounds of the current version, and in those of the baseline if it runs. */
-record PairedRounds(List<Rounds<SalesRound>> versions, ToDoubleFunction<SalesRound> figure) {
+record PairedRounds<T>(List<Rounds<T>> versions, ToDoubleFunction<T> figure) {
 
     /** The median and range of the current version. Its note compares with the baseline. */
     Figure toFigure(String what, String unit) {
@@ -28,8 +28,8 @@ record PairedRounds(List<Rounds<SalesRound>> versions, ToDoubleFunction<SalesRou
 
     /** The machine's speed drifts, so each round is compared only with the baseline's next one. */
     private Rounds<Double> ratios() {
-        List<SalesRound> own = versions.getFirst().all();
-        List<SalesRound> other = versions.getLast().all();
+        List<T> own = versions.getFirst().all();
+        List<T> other = versions.getLast().all();
         return new Rounds<>(IntStream.range(0, own.size())
                 .mapToObj(round -> figure.applyAsDouble(own.get(round)) / figure.applyAsDouble(other.get(round)))
                 .toList());

@@ -56,6 +56,7 @@ public final class SalesBench {
                     atFullLoad(turns, "payments", SaleKind.TRANSFER);
                     inBatches(turns);
                     paymentsAtLightLoad(turns);
+                    withoutLoad(turns);
                 }
                 case MAIN -> atFullLoad(turns, "sales", SaleKind.SPEND_AND_EARN);
                 case COUNTS -> plan.countedClients().forEach(clients -> countOnly(turns, clients));
@@ -182,6 +183,15 @@ public final class SalesBench {
                 "all services' CPU per payment at " + load, "ms", rounds, each -> each.perSale(Usage::servicesMillis));
     }
 
+    /** The first rest of a turn is not counted, because the services catch up with the time of their suspension. */
+    private void withoutLoad(Turns turns) {
+        List<Rounds<Double>> rounds = turns.rounds(COUNTED_ROUNDS, network -> {
+            var _ = network.restingMillisPerSecond(plan.round());
+            return network.restingMillisPerSecond(plan.round());
+        });
+        addMedian("all services' CPU time per second without payments", "ms", rounds, millis -> millis);
+    }
+
     /** Each turn begins with uncounted transfers, because the timeouts after a suspension would decide the p99. */
     private List<Rounds<SalesRound>> lightRounds(
             Turns turns, String name, int count, Function<ShopNetwork, SalesRound> round) {
@@ -210,9 +220,8 @@ public final class SalesBench {
                         100 * round.compilersShare());
     }
 
-    private void addMedian(
-            String what, String unit, List<Rounds<SalesRound>> versions, ToDoubleFunction<SalesRound> value) {
-        report.add(new PairedRounds(versions, value).toFigure(what + ", " + database.title(), unit));
+    private <T> void addMedian(String what, String unit, List<Rounds<T>> versions, ToDoubleFunction<T> value) {
+        report.add(new PairedRounds<>(versions, value).toFigure(what + ", " + database.title(), unit));
     }
 
     /** Takes the figure of the current version, and then that of the release if it runs. */

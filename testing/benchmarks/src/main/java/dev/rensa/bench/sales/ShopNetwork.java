@@ -14,6 +14,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -101,6 +102,15 @@ final class ShopNetwork implements AutoCloseable {
         return timed(usage(), () -> tills.sellEvery(interval, wallet, kind, (int) duration.dividedBy(interval)));
     }
 
+    /** The CPU time of the idle services. It reads no metrics, because answering would be work for them. */
+    double restingMillisPerSecond(Duration duration) {
+        Processes all = allProcesses();
+        double before = all.cpuMillis();
+        long start = System.nanoTime();
+        LockSupport.parkNanos(duration.toNanos());
+        return (all.cpuMillis() - before) / ((System.nanoTime() - start) / 1e9);
+    }
+
     private SalesRound timed(Usage before, Supplier<long[]> selling) {
         long start = System.nanoTime();
         long[] nanos = selling.get();
@@ -128,9 +138,7 @@ final class ShopNetwork implements AutoCloseable {
     /** Takes all CPU time from its processes, so that they neither disturb another version nor work ahead. */
     void suspend() {
         if (suspended == null) {
-            Processes all = new Processes(Stream.of(walletProcesses(), serverProcesses(), nodeProcesses())
-                    .flatMap(some -> some.ids().stream())
-                    .toList());
+            Processes all = allProcesses();
             suspended = all;
             all.signal("STOP");
         }
@@ -154,6 +162,12 @@ final class ShopNetwork implements AutoCloseable {
                 walletProcesses().writtenBytes() + server.writtenBytes(),
                 nodes().getFirst().client().status().height(),
                 steps.read());
+    }
+
+    private Processes allProcesses() {
+        return new Processes(Stream.of(walletProcesses(), serverProcesses(), nodeProcesses())
+                .flatMap(some -> some.ids().stream())
+                .toList());
     }
 
     private Processes walletProcesses() {
