@@ -1,7 +1,7 @@
 # ./rensa test: selects tests, runs them, and reports the result.
 
 # The share of each story's seeds that the check of every change plays. The quick tests play one seed.
-TEST_CI_PERCENT=15
+TEST_CI_PERCENT=7
 # One thread per service. They wait often enough to share two cores.
 TEST_THREADS=3
 

@@ -105,12 +105,15 @@ class AgreementTest {
     @Test
     void shouldSeeASplitInATipThatIsNotFetchedYetBesideAKnownBlock() {
         TestWatch watch = new TestWatch(new FakeNode(1, LONG), new FakeNode(2, OTHER), new FakeNode(3, OTHER)).tick();
-        TreeSnapshot onlyLong = new TestWatch(new FakeNode(1, LONG)).tick().tree().snapshot();
+        TreeSnapshot onlyLong =
+                new TestWatch(new FakeNode(1, LONG)).tick().tree().snapshot();
 
         Agreement agreement = AgreementJudge.judge(watch.directory().views(), onlyLong, _ -> Optional.empty());
 
         assertThat(agreement.state()).isEqualTo(State.SPLIT);
-        assertThat(agreement.branches()).extracting(branch -> branch.nodes().size()).containsExactly(1, 2);
+        assertThat(agreement.branches())
+                .extracting(branch -> branch.nodes().size())
+                .containsExactly(1, 2);
     }
 
     @ParameterizedTest(

@@ -6,6 +6,7 @@ import org.junit.jupiter.api.Tag;
 
 /** The same with a restore into PostgreSQL. */
 @Tag("postgres")
+@Tag("long")
 class PostgresLimitAfterRestoreTest extends LimitAfterRestoreTest {
     PostgresLimitAfterRestoreTest(boolean usesPoints) {
         super(usesPoints);

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
 
 /** The same on PostgreSQL, and what several processes do there. */
 @Tag("postgres")
+@Tag("long")
 class PostgresReceivedStoryTest extends ReceivedStoryTest {
 
     private static final PublicKey WATCHED = PublicKey.fromHex("44".repeat(32));

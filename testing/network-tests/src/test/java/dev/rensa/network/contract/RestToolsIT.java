@@ -29,6 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The three APIs as browsers, generated clients and other stock tools use them. The tests share one validator. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("long")
 class RestToolsIT {
     private static final int OFFSET = LocalPorts.freeOffset();
     private static final DescribedService NODE = DescribedService.published("node", url(8081));
@@ -249,7 +250,6 @@ class RestToolsIT {
     }
 
     @Test
-    @Tag("long")
     void shouldServeBothKindsOfPythonClients(@TempDir Path work) throws IOException {
         ClientTools tools = ClientTools.in(work, environment());
         OpenApiGenerator generator = new OpenApiGenerator(work);
@@ -270,7 +270,6 @@ class RestToolsIT {
     }
 
     @Test
-    @Tag("long")
     void shouldServeBothKindsOfTypeScriptClients(@TempDir Path work) throws IOException {
         ClientTools tools = ClientTools.in(work, environment());
         OpenApiGenerator generator = new OpenApiGenerator(work);
@@ -288,7 +287,6 @@ class RestToolsIT {
 
     @ParameterizedTest
     @MethodSource("services")
-    @Tag("long")
     void shouldSatisfyRedocly(DescribedService service, @TempDir Path work) {
         ClientTools.in(work, Map.of())
                 .nodeProgram(
@@ -300,7 +298,6 @@ class RestToolsIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"eventsource3", "eventsource4", "eventsource5", "httpx-sse"})
-    @Tag("long")
     void shouldTellEachPaymentOnceOverALinkThatBreaks(String client, @TempDir Path work) throws IOException {
         ClientTools tools = ClientTools.in(work, environment());
         JsonNode payee = http(WALLET).post("/wallets", "{'label':'payee'}").success();

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Signers follow docs/build/joint-accounts.md, with recovery words, OpenSSL and SoftHSM. */
 @Tag("system")
+@Tag("long")
 class JointGuideIT {
 
     @Test

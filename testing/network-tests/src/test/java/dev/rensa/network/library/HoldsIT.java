@@ -37,6 +37,7 @@ import java.time.Duration;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -44,6 +45,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Holds through the library and the command line, against a real wallet. */
 @ExtendWith(LibraryIT.ThisCheckout.class)
 @RensaTest
+@Tag("long")
 class HoldsIT {
 
     private static final Duration HOUR = Duration.ofHours(1);

@@ -11,10 +11,12 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What {@code ./rensa} says to one user of a network that another one, root, has started. Only root can play both. */
+@Tag("long")
 class OtherUserIT {
 
     private static final Path SETPRIV = Path.of("/usr/bin/setpriv");

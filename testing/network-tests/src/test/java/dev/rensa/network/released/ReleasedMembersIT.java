@@ -25,11 +25,13 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Two founders wrote their keys, genesis and list of members with a release, and start with this version. */
+@Tag("long")
 class ReleasedMembersIT {
 
     private static final List<String> FOUNDERS = List.of("bank", "cafe");

@@ -18,11 +18,13 @@ import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The requests that a release has paid are recognised in its database, and also in its blocks alone. */
+@Tag("long")
 class ReleasedRequestsIT {
 
     @ParameterizedTest

@@ -6,6 +6,7 @@ import org.junit.jupiter.api.Tag;
 
 /** The same on PostgreSQL. */
 @Tag("postgres")
+@Tag("long")
 class PostgresSharedEarningsTest extends SharedEarningsTest {
 
     @Override
