@@ -17,6 +17,7 @@ import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.http.ContentType;
 import io.restassured.path.json.JsonPath;
 import io.restassured.response.Response;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +25,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -124,10 +126,19 @@ class TransferBatchApiTest {
     void shouldPayNothingOfAMalformedBatch() {
         Map<String, ?> keyless = Map.of("walletId", wallet, "transfer", transfer("1"));
 
-        batch(List.of(item(wallet, "a", "1"), keyless)).then().statusCode(400);
+        assertRefused(keyless, "`idempotencyKey` is missing (in `transfers[1]`)");
+        assertRefused(null, "`transfers[1]` is missing");
+        assertRefused(item(wallet, "\0", "1"), "U+0000 (line 1, column ");
         batch(Collections.nCopies(1_001, item(wallet, "a", "1"))).then().statusCode(400);
 
         assertThat(WalletSteps.payments(wallet)).isEmpty();
+    }
+
+    private void assertRefused(@Nullable Map<String, ?> second, String detail) {
+        Response refusal = batch(Arrays.asList(item(wallet, "a", "1"), second));
+
+        assertThat(refusal.statusCode()).isEqualTo(400);
+        assertThat(refusal.<String>path("detail")).contains(detail);
     }
 
     private Response single(String key, String coins) {

@@ -79,7 +79,8 @@ public final class JsonProblems {
                 .collect(Collectors.joining("."));
     }
 
-    private static String place(@Nullable JsonLocation location) {
+    /** The line and the column in brackets, after a space; empty if they are unknown. */
+    public static String place(@Nullable JsonLocation location) {
         return location == null || location.getLineNr() < 1
                 ? ""
                 : " (line " + location.getLineNr() + ", column " + location.getColumnNr() + ")";

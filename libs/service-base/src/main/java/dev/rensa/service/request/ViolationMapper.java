@@ -28,6 +28,8 @@ import java.lang.annotation.Annotation;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
 
 /**
  * Answers a request that breaks a constraint with 400. The detail is the name of the Java parameter or field, and what
@@ -63,16 +65,28 @@ public class ViolationMapper implements ExceptionMapper<ConstraintViolationExcep
     private Problem problem(ConstraintViolation<?> violation) {
         List<Path.Node> path = new ArrayList<>();
         violation.getPropertyPath().forEach(path::add);
-        path.removeIf(node -> node.getKind() == ElementKind.CONTAINER_ELEMENT);
-        String name = path.getLast().getName();
+        Optional<String> entry = listEntry(path);
+        boolean isEntry = path.removeIf(node -> node.getKind() == ElementKind.CONTAINER_ELEMENT);
+        String name = isEntry
+                ? entry.orElse(path.getLast().getName())
+                : path.getLast().getName();
         if (name.equals("body")) {
             return Problem.of(400, codes.missingBody(), "the body is empty: send what /q/openapi describes");
         }
         String expectation =
                 violation.getMessageTemplate().startsWith("{") ? standard(violation, path) : violation.getMessage();
         // A message can begin with another name, such as that of a header.
-        return Problem.of(
-                400, codes.invalid(), expectation.startsWith("`") ? expectation : "`" + name + "` " + expectation);
+        String detail = expectation.startsWith("`") ? expectation : "`" + name + "` " + expectation;
+        String place = isEntry ? "" : entry.map(it -> " (in `" + it + "`)").orElse("");
+        return Problem.of(400, codes.invalid(), detail + place);
+    }
+
+    /** The entry of a list that has the fault, such as {@code transfers[1]}. The node after the list's has the index. */
+    private static Optional<String> listEntry(List<Path.Node> path) {
+        return IntStream.range(1, path.size())
+                .filter(i -> path.get(i).getIndex() != null)
+                .mapToObj(i -> path.get(i - 1).getName() + "[" + path.get(i).getIndex() + "]")
+                .findFirst();
     }
 
     /** Words for a constraint without a message of its own. */

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.databind.DeserializationContext;
 import com.fasterxml.jackson.databind.deser.std.StdScalarDeserializer;
 import com.fasterxml.jackson.databind.deser.std.StringDeserializer;
+import dev.rensa.service.http.JsonProblems;
 import dev.rensa.service.http.ProblemException;
 import dev.rensa.service.http.ProblemResponses;
 import io.quarkus.vertx.http.runtime.filters.Filters;
@@ -59,8 +60,9 @@ public class PlainText {
             String text = StringDeserializer.instance.deserialize(parser, context);
             if (text != null && isForbidden(text)) {
                 String field = parser.currentName();
-                throw ProblemException.malformed(
-                        (field == null ? "a text " : "the field `" + field + "` ") + FORBIDDEN);
+                throw ProblemException.malformed((field == null ? "a text " : "the field `" + field + "` ")
+                        + FORBIDDEN
+                        + JsonProblems.place(parser.currentTokenLocation()));
             }
             return text;
         }
