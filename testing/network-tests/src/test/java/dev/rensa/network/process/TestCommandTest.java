@@ -19,7 +19,7 @@ class TestCommandTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             --seed 7                          | -Dseed=7 -Dunchecked -Dquarkus.package.jar.compress=false verify
-            --strict --with-ci --seed 7       | -Dseed=7 -Dsimulation.percent=15 -Dunchecked -Pbenchmarks,with-ci verify
+            --strict --with-ci --seed 7       | -Dseed=7 -Dsimulation.percent=7 -Dunchecked -Pbenchmarks,with-ci verify
             all                               | -Dsimulation.percent=100 -Pbenchmarks,all verify
             rest --seed 7                     | -Dseed=7 -Dsimulation.percent=100 -Pbenchmarks,rest verify
             ci                                | -Dunchecked -Pbenchmarks,ci verify
