@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.hamcrest.Matchers.contains;
 import static org.hamcrest.Matchers.containsString;
+import static org.hamcrest.Matchers.endsWith;
 import static org.hamcrest.Matchers.equalTo;
 import static org.hamcrest.Matchers.everyItem;
 import static org.hamcrest.Matchers.hasItems;
@@ -200,6 +201,9 @@ class TillApiTest {
                 .body("state", equalTo("final"));
         String key = "{'name':'club','role':'%s','admits':['DESK']}";
         refused(post(ADMIN, "/keys", key.formatted("spender")), 400, "malformed-request");
+        post(ADMIN, "/keys", "{'name':'club','role':'enroller','admits':['DESK','bad!']}")
+                .statusCode(400)
+                .body("detail", endsWith("(in `admits[1]`)"));
         String desk = post(ADMIN, "/keys", key.formatted("enroller")).extract().path("secret");
 
         String member = post(desk, "/wallets", "{'label':'member','reference':'card holder 3'}")

@@ -76,8 +76,11 @@ public class ViolationMapper implements ExceptionMapper<ConstraintViolationExcep
         String expectation =
                 violation.getMessageTemplate().startsWith("{") ? standard(violation, path) : violation.getMessage();
         // A message can begin with another name, such as that of a header.
-        String detail = expectation.startsWith("`") ? expectation : "`" + name + "` " + expectation;
-        String place = isEntry ? "" : entry.map(it -> " (in `" + it + "`)").orElse("");
+        boolean hasOwnName = expectation.startsWith("`");
+        String detail = hasOwnName ? expectation : "`" + name + "` " + expectation;
+        String place = isEntry && !hasOwnName
+                ? ""
+                : entry.map(it -> " (in `" + it + "`)").orElse("");
         return Problem.of(400, codes.invalid(), detail + place);
     }
 
