@@ -51,7 +51,8 @@ public class CallGuard {
             request.headers().forEach((name, _) -> refuseOtherNameOfKey(name));
         } else if (!route.readsKey()) {
             throw ProblemException.malformed("this call takes no `" + KEY
-                    + "`: leave the header out, and check the call's effect before you repeat the call");
+                    + "`: leave the header out. Unless the body has keys of its own, check the call's effect before"
+                    + " you repeat the call");
         }
     }
 
