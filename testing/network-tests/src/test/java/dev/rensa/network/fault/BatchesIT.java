@@ -32,6 +32,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -40,7 +41,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Clients send random orders of one list, alone and in batches, and many of them more than once. Meanwhile the wallet and
- * each validator are killed. Each order must be paid once.
+ * each validator are killed. Each order must be paid once. The orders come in stages, one for each kill, because the
+ * clients would otherwise pay all of them while the first validator starts again.
  */
 @Tag("long")
 class BatchesIT {
@@ -58,6 +60,9 @@ class BatchesIT {
 
     /** The ids of the final payments that each key has got. */
     private final Map<String, Set<String>> paid = new ConcurrentHashMap<>();
+
+    /** How many orders the clients may send. */
+    private final AtomicInteger released = new AtomicInteger(1);
 
     private final AtomicBoolean hasEnded = new AtomicBoolean();
 
@@ -90,15 +95,19 @@ class BatchesIT {
             network.awaitAgreement();
             wallet.awaitAllWorkDone();
             assertThat(paid.values()).allSatisfy(ids -> assertThat(ids).hasSize(1));
+            assertThat(Set.copyOf(paid.values())).hasSize(ORDERS);
             assertThat(network.nodes().getLast().client().account(shop).balance())
                     .isEqualTo(ORDERS);
         }
     }
 
     private void killEach(List<LocalService> services) {
+        int stage = ORDERS / services.size();
         for (int killed = 0; killed < services.size(); killed++) {
-            awaitPaid((killed + 1) * ORDERS / (services.size() + 1));
+            released.set((killed + 1) * stage);
+            awaitPaid(killed * stage + stage / 4);
             services.get(killed).kill();
+            System.out.println("BatchesIT: " + (released.get() - paid.size()) + " orders were unpaid at a kill");
             services.get(killed).start();
             services.get(killed).awaitReady();
         }
@@ -137,12 +146,13 @@ class BatchesIT {
             int first = (int) orders.stream()
                     .takeWhile(order -> paid.containsKey(order.idempotencyKey()))
                     .count();
-            int from = Math.clamp(first + random.nextInt(-LARGEST_BATCH / 2, LARGEST_BATCH), 0, ORDERS - 1);
+            int end = released.get();
+            int from = Math.clamp(first + random.nextInt(-LARGEST_BATCH / 2, LARGEST_BATCH), 0, end - 1);
             try {
                 if (random.nextBoolean()) {
                     note(orders.get(from), orders.get(from).sendAndWait());
                 } else {
-                    int to = Math.min(ORDERS, from + 1 + random.nextInt(LARGEST_BATCH));
+                    int to = Math.min(end, from + 1 + random.nextInt(LARGEST_BATCH));
                     for (PaymentResult result : rensa.payments().sendAllAndWait(orders.subList(from, to))) {
                         note(result.order(), result.payment());
                     }
