@@ -25,7 +25,7 @@ final class TillConnection implements AutoCloseable {
     private static final int MAX_ATTEMPTS = 10;
     private static final String LENGTH = "content-length:";
 
-    /** All tills get the same refusal, which is printed once. */
+    /** All tills get the same refusal, apart from its trace id. It is printed once. */
     private static final Set<String> REPORTED = ConcurrentHashMap.newKeySet();
 
     private final Socket socket;
@@ -68,7 +68,7 @@ final class TillConnection implements AutoCloseable {
                 if (!status.startsWith("HTTP/1.1 503") || attempt == MAX_ATTEMPTS) {
                     throw new IllegalStateException(post.path() + " was refused: " + status + " " + answer);
                 }
-                if (REPORTED.add(answer)) {
+                if (REPORTED.add(answer.replaceFirst("\"traceId\":\"\\w+\"", ""))) {
                     System.err.println("Tills repeat their requests after " + answer);
                 }
                 LockSupport.parkNanos(Duration.ofSeconds(1).toNanos());
