@@ -14,17 +14,22 @@ import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.platform.engine.CancellationToken;
+import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.engine.discovery.DiscoverySelectors;
+import org.junit.platform.launcher.TestExecutionListener;
+import org.junit.platform.launcher.TestIdentifier;
 import org.junit.platform.launcher.core.LauncherConfig;
 import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
 import org.junit.platform.launcher.core.LauncherFactory;
-import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
 
 /**
  * Tests the tests: each line of {@code consensus-mutants.txt} removes one check, and a test must notice it. Run it with
@@ -76,6 +81,10 @@ class ConsensusMutantsTest {
     /** Seeds of {@link BusyNetwork} in which its checks must find a mutant. */
     private static final int BUSY_SEEDS = 400;
 
+    private final List<String> protocolTests = new ArrayList<>(PROTOCOL_TESTS);
+    private final List<String> nodeTests =
+            new ArrayList<>(TESTS.stream().map(Class::getName).toList());
+
     private static List<String> lines() throws IOException {
         String wanted = System.getProperty("mutants", "all");
         return Files.readAllLines(Path.of("src/test/resources/consensus-mutants.txt")).stream()
@@ -104,6 +113,7 @@ class ConsensusMutantsTest {
                                 == Mutant.of(control).isOfProtocol()));
         return Stream.concat(controls, lines.stream())
                 .map(line -> DynamicTest.dynamicTest(line, () -> {
+                    System.out.println(line);
                     Path mutated = Files.createTempDirectory(directory, "mutant");
                     Mutant mutant = Mutant.of(line);
                     mutant.compile(mutated);
@@ -113,19 +123,17 @@ class ConsensusMutantsTest {
                 }));
     }
 
-    private static boolean failsTheNode(Mutant mutant, Path mutated) throws ReflectiveOperationException {
+    private boolean failsTheNode(Mutant mutant, Path mutated) throws ReflectiveOperationException {
         ClassLoader loader = new MutantLoader(mutated, name -> name.startsWith(HOME));
-        return mutant.message().isEmpty()
-                ? failsWith(loader, TESTS.stream().map(Class::getName).toList())
-                : failsASeed(loader, mutant.message());
+        return mutant.message().isEmpty() ? failsWith(loader, nodeTests) : failsASeed(loader, mutant.message());
     }
 
-    private static boolean failsTheProtocol(Path mutated) throws IOException, ClassNotFoundException {
+    private boolean failsTheProtocol(Path mutated) throws IOException, ClassNotFoundException {
         URL[] tests = {Path.of("../libs/protocol/target/test-classes").toUri().toURL()};
         System.setProperty("ledgers", Integer.toString(MODEL_LEDGERS));
         try (URLClassLoader all = new URLClassLoader(tests, Mutant.class.getClassLoader())) {
             return failsWith(
-                    new MutantLoader(mutated, name -> name.startsWith("dev.rensa.protocol."), all), PROTOCOL_TESTS);
+                    new MutantLoader(mutated, name -> name.startsWith("dev.rensa.protocol."), all), protocolTests);
         } finally {
             System.clearProperty("ledgers");
         }
@@ -142,26 +150,50 @@ class ConsensusMutantsTest {
         return false;
     }
 
+    /** Moves the failing test to the front of the list, because neighbouring lines usually fail the same test. */
     private static boolean failsWith(ClassLoader loader, List<String> tests) throws ClassNotFoundException {
+        for (String test : tests) {
+            long began = System.nanoTime();
+            boolean fails = fails(loader.loadClass(test));
+            System.out.printf(
+                    "  %s %s after %d ms%n",
+                    test,
+                    fails ? "fails" : "passes",
+                    Duration.ofNanos(System.nanoTime() - began).toMillis());
+            if (fails) {
+                tests.remove(test);
+                tests.addFirst(test);
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Stops at the first failure. */
+    private static boolean fails(Class<?> test) {
         LauncherConfig plain = LauncherConfig.builder()
                 .enableLauncherSessionListenerAutoRegistration(false)
                 .enableLauncherDiscoveryListenerAutoRegistration(false)
                 .enableTestExecutionListenerAutoRegistration(false)
                 .enablePostDiscoveryFilterAutoRegistration(false)
                 .build();
-        for (String test : tests) {
-            SummaryGeneratingListener listener = new SummaryGeneratingListener();
-            LauncherFactory.create(plain)
-                    .execute(
-                            LauncherDiscoveryRequestBuilder.request()
-                                    .selectors(DiscoverySelectors.selectClass(loader.loadClass(test)))
-                                    .enableImplicitConfigurationParameters(false)
-                                    .build(),
-                            listener);
-            if (listener.getSummary().getTotalFailureCount() > 0) {
-                return true;
+        CancellationToken failure = CancellationToken.create();
+        TestExecutionListener listener = new TestExecutionListener() {
+            @Override
+            public void executionFinished(TestIdentifier identifier, TestExecutionResult result) {
+                if (result.getStatus() == TestExecutionResult.Status.FAILED) {
+                    failure.cancel();
+                }
             }
-        }
-        return false;
+        };
+        LauncherFactory.create(plain)
+                .execute(LauncherDiscoveryRequestBuilder.request()
+                        .selectors(DiscoverySelectors.selectClass(test))
+                        .enableImplicitConfigurationParameters(false)
+                        .forExecution()
+                        .cancellationToken(failure)
+                        .listeners(listener)
+                        .build());
+        return failure.isCancellationRequested();
     }
 }
