@@ -78,6 +78,23 @@ class SlowPeersTest {
         assertThat(node.height()).isEqualTo(200);
     }
 
+    @Test
+    void shouldAskTheNextPeerAfterAnIncompleteAnswer() {
+        SimulatedNode node = world.addNode(Mischief.NONE);
+        mine(2);
+        ScriptedPeer stingy = new ScriptedPeer(node, 0, source.chain().head());
+        world.runFor(10);
+        ScriptedPeer next = new ScriptedPeer(node, 1, source.chain().head());
+        sendHeaders(stingy, 2);
+        world.runFor(10);
+
+        sendBodies(stingy, 1);
+        assertThat(node.height()).isEqualTo(1);
+        sendBodies(next, 1);
+
+        assertThat(node.height()).isEqualTo(2);
+    }
+
     /** The slow peers connect first, and send one true bucket just before each timeout. */
     @Test
     void shouldJoinFromASnapshotBehindSlowPeers() {
