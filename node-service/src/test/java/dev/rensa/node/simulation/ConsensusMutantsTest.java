@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
@@ -52,7 +53,7 @@ class ConsensusMutantsTest {
     /** The model is random, so it plays more ledgers than usual. */
     private static final int MODEL_LEDGERS = 150;
 
-    /** Each mutant of the node has a test here that is not random, so it is caught in every run or in none. */
+    /** Each mutant of the node has a test in these lists that is not random, so it is caught in every run or in none. */
     private static final List<Class<?>> TESTS = List.of(
             BaseProofTest.class,
             VotingRulesTest.class,
@@ -74,16 +75,21 @@ class ConsensusMutantsTest {
             DistantValidatorsTest.class,
             SlowLineTest.class,
             ForkStoriesTest.class,
-            OwnVotesTest.class,
-            LiarDelayTest.class,
-            VotingSearchTest.class);
+            OwnVotesTest.class);
+
+    /** These take about a minute each, so they run only if no other test fails. */
+    private static final List<Class<?>> SLOW_TESTS = List.of(LiarDelayTest.class, VotingSearchTest.class);
 
     /** Seeds of {@link BusyNetwork} in which its checks must find a mutant. */
     private static final int BUSY_SEEDS = 400;
 
     private final List<String> protocolTests = new ArrayList<>(PROTOCOL_TESTS);
-    private final List<String> nodeTests =
-            new ArrayList<>(TESTS.stream().map(Class::getName).toList());
+    private final List<String> nodeTests = namesOf(TESTS);
+    private final List<String> slowNodeTests = namesOf(SLOW_TESTS);
+
+    private static List<String> namesOf(List<Class<?>> tests) {
+        return tests.stream().map(Class::getName).collect(Collectors.toCollection(ArrayList::new));
+    }
 
     private static List<String> lines() throws IOException {
         String wanted = System.getProperty("mutants", "all");
@@ -125,7 +131,9 @@ class ConsensusMutantsTest {
 
     private boolean failsTheNode(Mutant mutant, Path mutated) throws ReflectiveOperationException {
         ClassLoader loader = new MutantLoader(mutated, name -> name.startsWith(HOME));
-        return mutant.message().isEmpty() ? failsWith(loader, nodeTests) : failsASeed(loader, mutant.message());
+        return mutant.message().isEmpty()
+                ? failsWith(loader, nodeTests) || failsWith(loader, slowNodeTests)
+                : failsASeed(loader, mutant.message());
     }
 
     private boolean failsTheProtocol(Path mutated) throws IOException, ClassNotFoundException {
