@@ -143,8 +143,11 @@ class VotingRulesTest {
         }
         scene.answerAll();
 
+        // An idle validator has no timeout. This vote starts it.
+        scene.tell(scene.peer, ConsensusMessages.votes(scene.peer.sign(scene.statement(slot, SKIP, BlockHash.ZERO))));
         scene.world.runFor(2 * TIMEOUT_MILLIS);
 
+        assertThat(scene.isVoting()).isTrue();
         assertThat(node.slot()).isEqualTo(slot);
         assertThat(scene.hasVoted(slot, SKIP, BlockHash.ZERO)).isFalse();
     }
