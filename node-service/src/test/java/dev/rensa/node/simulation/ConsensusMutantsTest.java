@@ -6,6 +6,7 @@ import dev.rensa.node.mempool.FairShareTest;
 import dev.rensa.node.quorum.Mutant;
 import dev.rensa.node.quorum.MutantLoader;
 import dev.rensa.node.quorum.OwnVotesTest;
+import dev.rensa.node.quorum.VoteHistoryTest;
 import dev.rensa.node.quorum.VotingSearchTest;
 import dev.rensa.node.quorum.finality.BaseProofTest;
 import java.io.IOException;
@@ -75,7 +76,8 @@ class ConsensusMutantsTest {
             DistantValidatorsTest.class,
             SlowLineTest.class,
             ForkStoriesTest.class,
-            OwnVotesTest.class);
+            OwnVotesTest.class,
+            VoteHistoryTest.class);
 
     /** These take about a minute each, so they run only if no other test fails. */
     private static final List<Class<?>> SLOW_TESTS = List.of(LiarDelayTest.class, VotingSearchTest.class);

@@ -53,6 +53,19 @@ class RestoreRulesTest {
     }
 
     @Test
+    void shouldNotFinalizeInTheFirstSlotAfterTheRestore() {
+        restored.answerAll();
+        Block block = restored.block();
+
+        restored.decide(SLOT + 1, VoteKind.NOTARIZE, block.hash());
+        restored.tell(restored.peer, ScriptedValidator.whole(block));
+        restored.decide(SLOT + 2, VoteKind.NOTARIZE, block.hash());
+
+        assertThat(restored.hasVoted(SLOT + 2, VoteKind.FINALIZE, block.hash())).isTrue();
+        assertThat(restored.hasVoted(SLOT + 1, VoteKind.FINALIZE, block.hash())).isFalse();
+    }
+
+    @Test
     void shouldVoteAsAtAFirstStartWhenItHasDownloadedTheRestoredChain() {
         restored.node.loseDisk();
         restored.node.start();

@@ -1,6 +1,7 @@
 package dev.rensa.node.simulation;
 
 import static dev.rensa.node.simulation.ScriptedValidator.under;
+import static dev.rensa.protocol.block.RulesVersion.ASSETS;
 import static dev.rensa.protocol.block.RulesVersion.NEWEST;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -71,13 +72,14 @@ class UnknownRulesTest {
         assertThat(node.chain().bestHeader().height()).isZero();
     }
 
-    @Test
-    void shouldDisconnectWithoutABanWhereBlocksAreMined() {
+    @ParameterizedTest
+    @ValueSource(ints = {ASSETS, NEWEST})
+    void shouldDisconnectWithoutABanWhereBlocksAreMined(int rules) {
         SimulatedNode miner = new World(1).addNode(Mischief.NONE);
         ScriptedPeer peer = new ScriptedPeer(miner, 1, miner.chain().head());
 
         peer.says(new Message.AnnounceTip(
-                childOf(miner.chain().head().header(), NEWEST, 1),
+                childOf(miner.chain().head().header(), rules, 1),
                 miner.chain().head().work()));
 
         assertThat(peer.goodbye()).hasValue(RejectionReason.UNKNOWN_VERSION);

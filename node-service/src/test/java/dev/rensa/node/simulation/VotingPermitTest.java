@@ -98,6 +98,8 @@ class VotingPermitTest {
         skip();
         answerAllButOne(0, 1);
         scene.world.runFor(11_000);
+        skip();
+        skip();
         assertThat(scene.isVoting()).isFalse();
 
         loseVolume();
@@ -199,12 +201,15 @@ class VotingPermitTest {
         if (restarts) {
             node.kill();
             node.start();
-            scene.answerAll();
         }
-
         assertThat(node.epoch().epoch()).isEqualTo(1);
-        assertThat(scene.isVoting()).isEqualTo(votes);
+
+        // Neither the bound nor the answers of the old epoch count for the new one.
+        skip();
+        skip();
+        assertThat(scene.isVoting()).isEqualTo(votes && !restarts);
         scene.answerAll();
+        assertThat(scene.isVoting()).isEqualTo(votes);
         skip();
         skip();
         assertThat(scene.isVoting()).isTrue();
