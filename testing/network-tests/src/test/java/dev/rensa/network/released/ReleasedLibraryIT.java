@@ -69,6 +69,7 @@ class ReleasedLibraryIT {
 
             assertThat(outputOfTheProgram(wallet, hotel.id()))
                     .containsExactly(
+                            "received 200000000 []",
                             "received 0 [hold]",
                             "received 100000000 []",
                             "sent 0 [take]",
