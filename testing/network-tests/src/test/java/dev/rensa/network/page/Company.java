@@ -153,7 +153,7 @@ final class Company implements AutoCloseable {
                 "--https-certificate-key-file=" + tls.key());
     }
 
-    /** The rehearsal's realm, with the sample's client and three people. Each has another application's role admin. */
+    /** The rehearsal's realm, with the sample's client and four people. Each has another application's role admin. */
     private ObjectNode realm() throws IOException {
         ObjectNode realm;
         try (InputStream file = Objects.requireNonNull(Company.class.getResourceAsStream("/rehearsal/realm.json"))) {
@@ -165,12 +165,22 @@ final class Company implements AutoCloseable {
         while (ofSpender.size() < OTHER_ROLES) {
             ofSpender.add(UUID.randomUUID().toString());
         }
-        Map<String, List<String>> people =
-                Map.of("spender", ofSpender, "承認者", List.of("approver"), "outsider", List.of());
+        Map<String, List<String>> people = Map.of(
+                "spender",
+                ofSpender,
+                "colleague",
+                List.of("spender"),
+                "承認者",
+                List.of("approver"),
+                "outsider",
+                List.of());
         realm.withArray("/roles/realm").addObject().put("name", "admin");
+        people.values().stream()
+                .flatMap(List::stream)
+                .distinct()
+                .forEach(role ->
+                        realm.withArray("/roles/client/rensa").addObject().put("name", role));
         people.forEach((name, roles) -> {
-            roles.forEach(
-                    role -> realm.withArray("/roles/client/rensa").addObject().put("name", role));
             realm.withArray("users")
                     .addPOJO(Map.of(
                             "username",

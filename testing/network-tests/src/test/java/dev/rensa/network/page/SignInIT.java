@@ -32,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 class SignInIT {
 
     private static final String SPENDER = "spender";
+    private static final String OTHER_SPENDER = "colleague";
     private static final String APPROVER = "承認者";
     private static final Path PICTURES = Path.of("target/sign-in");
 
@@ -90,8 +91,11 @@ class SignInIT {
                 company.explorerUrl, List.of("/api/blocks", "/api/events"));
 
         for (String page : List.of(company.walletUrl, company.explorerUrl, company.explorerUrl + "/blocks")) {
-            stranger.navigate(page);
-            assertThat(stranger.url()).startsWith(company.issuer);
+            // Keycloak's page can reload itself, which would interrupt the next navigation in its tab.
+            try (Page tab = stranger.context().newPage()) {
+                tab.navigate(page);
+                assertThat(tab.url()).startsWith(company.issuer);
+            }
         }
         Map<String, String> forged = Map.of(
                 "X-Forwarded-User", SPENDER,
@@ -224,8 +228,8 @@ class SignInIT {
         String form = tab.url();
 
         endSessionAtProvider(tab);
-        enterPassword(tab, APPROVER);
-        assertThat(tab.locator("#person")).hasText(APPROVER);
+        enterPassword(tab, OTHER_SPENDER);
+        assertThat(tab.locator("#person")).hasText(OTHER_SPENDER);
         assertThat(tab.getByLabel("Amount")).isVisible();
         assertThat(tab.locator("[data-part=unfinished]")).isHidden();
 
