@@ -98,7 +98,7 @@ class WalletPageIT {
         assertThat(page.locator(".sum.big")).hasText("2 RNS");
         Locator rows = page.locator("[data-part=history] li");
         assertThat(rows).hasCount(2);
-        assertThat(rows.last()).containsText("mining reward");
+        assertThat(rows.last()).containsText("Reward");
         assertThat(rows.last()).containsText("mined, 2 of 3");
         node.mine(1);
         assertThat(rows.last()).containsText("final");
