@@ -91,11 +91,8 @@ class SignInIT {
                 company.explorerUrl, List.of("/api/blocks", "/api/events"));
 
         for (String page : List.of(company.walletUrl, company.explorerUrl, company.explorerUrl + "/blocks")) {
-            // Keycloak's page can reload itself, which would interrupt the next navigation in its tab.
-            try (Page tab = stranger.context().newPage()) {
-                tab.navigate(page);
-                assertThat(tab.url()).startsWith(company.issuer);
-            }
+            stranger.navigate(page);
+            assertThat(stranger.url()).startsWith(company.issuer);
         }
         Map<String, String> forged = Map.of(
                 "X-Forwarded-User", SPENDER,
