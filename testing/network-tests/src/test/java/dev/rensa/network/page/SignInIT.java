@@ -102,7 +102,9 @@ class SignInIT {
                 "Authorization", "Bearer made.up.token",
                 "X-Rensa-Api-Key", Company.ADMIN_KEY);
         pathsOfScripts.forEach((host, paths) -> {
-            stranger.navigate(host + "/ping");
+            assertThat(stranger.navigate(host + "/ping").text())
+                    .as("the answer to the chart's liveness probe")
+                    .isEqualTo("OK");
             for (String path : paths) {
                 assertThat(call(stranger, "GET", path, Map.of())).as(path).isEqualTo("401 {}");
                 assertThat(call(stranger, "GET", path, forged)).as(path).isEqualTo("401 {}");
