@@ -120,7 +120,8 @@ public final class Dispatcher {
                     events.put(webhook.id(), event);
                     oldest.put(webhook.id() + " " + event, waitOf(webhook, first));
                 }
-                if (!isBackingOff(webhook) && busy.add(webhook.id())) {
+                // A batch sets its pause before it ends, so the order of these checks matters.
+                if (!busy.contains(webhook.id()) && !isBackingOff(webhook)) {
                     start(webhook);
                 }
             }
@@ -215,9 +216,9 @@ public final class Dispatcher {
 
     private void start(Webhook webhook) {
         if (!permits.tryAcquire()) {
-            busy.remove(webhook.id());
             return;
         }
+        busy.add(webhook.id());
         Thread.ofVirtual().name("webhook-" + webhook.id()).start(() -> {
             Optional<Target> target = Optional.empty();
             try {
@@ -286,9 +287,9 @@ public final class Dispatcher {
                 others.add(afterFailure(delivery, result));
             }
         }
+        backoff(webhook, target, failures, askedPauseMillis);
         store.settle(webhook.id(), leased, delivered, others, last);
         ownFailures.remove(webhook.id());
-        backoff(webhook, target, failures, askedPauseMillis);
         return failures == 0 && (delivered.size() == BATCH || !others.isEmpty());
     }
 

@@ -237,7 +237,9 @@ class DispatcherTest {
         Webhook webhook = create(EnumSet.of(NoticeType.TRANSFER_FINAL)).webhook();
         receiver.answer(message -> 429);
         receiver.setRetryAfter("90");
-        Dispatcher dispatcher = dispatcher(store);
+        // A slow database must not extend the pause.
+        CompletableFuture<Void> databaseAnswers = new CompletableFuture<>();
+        Dispatcher dispatcher = dispatcher(after("settle", databaseAnswers::join));
         pay(2);
 
         tellUntil(dispatcher, () -> webhooks.find(webhook.id()).orElseThrow().last() != null);
@@ -251,10 +253,10 @@ class DispatcherTest {
                 .isEqualTo(clock.millis() + 90_000);
         receiver.answer(message -> 200);
         clock.pass(Duration.ofSeconds(89));
+        databaseAnswers.complete(null);
         rounds(dispatcher);
         assertThat(receiver.messages()).hasSize(1);
-        // The pause begins after the result was stored, so the clock may have been set before it.
-        clock.pass(Duration.ofSeconds(90));
+        clock.pass(Duration.ofSeconds(1));
         tellUntil(dispatcher, () -> webhooks.waiting(webhook) == 0);
         assertThat(receiver.messages()).hasSize(3);
     }
@@ -332,7 +334,7 @@ class DispatcherTest {
         Webhook webhook = create(EnumSet.of(NoticeType.TRANSFER_FINAL)).webhook();
         CountDownLatch looked = new CountDownLatch(3);
         Dispatcher first = dispatcher(store);
-        Dispatcher second = dispatcher(counting("claim", looked));
+        Dispatcher second = dispatcher(after("claim", looked::countDown));
         receiver.answer(message -> {
             tellUntil(second, () -> looked.getCount() == 0);
             return 200;
@@ -349,14 +351,14 @@ class DispatcherTest {
         assertThat(told).hasSize(120).isSorted();
     }
 
-    /** A store that counts the finished calls of one method. */
-    private WebhookStore counting(String name, CountDownLatch calls) {
+    /** A store that runs an action after each call of one method. */
+    private WebhookStore after(String name, Runnable action) {
         return (WebhookStore) Proxy.newProxyInstance(
                 getClass().getClassLoader(), new Class<?>[] {WebhookStore.class}, (proxy, method, arguments) -> {
                     try {
                         Object result = method.invoke(store, arguments);
                         if (method.getName().equals(name)) {
-                            calls.countDown();
+                            action.run();
                         }
                         return result;
                     } catch (InvocationTargetException e) {
@@ -486,7 +488,7 @@ class DispatcherTest {
         pay(4);
 
         tellUntil(
-                dispatcher(counting("settle", settled)),
+                dispatcher(after("settle", settled::countDown)),
                 () -> settled.getCount() == 0 && webhooks.waiting(webhook) == 0);
 
         assertThat(receiver.messages())
